@@ -211,10 +211,11 @@ pub enum AuditReason {
     OrganisationMoved,
     Replaced,
     RoleDeleted,
+    RoleLost,
 }
 
 impl AuditReason {
-    const ALL: [Self; 12] = [
+    const ALL: [Self; 13] = [
         Self::AccessWithdrawn,
         Self::AccountDeleted,
         Self::AddressReplaced,
@@ -227,6 +228,7 @@ impl AuditReason {
         Self::OrganisationMoved,
         Self::Replaced,
         Self::RoleDeleted,
+        Self::RoleLost,
     ];
 
     /// Returns the reason among these lines. `None` if there is none, or if this release does not know it.
@@ -251,6 +253,7 @@ impl AuditReason {
             Self::OrganisationMoved => "organisation_moved",
             Self::Replaced => "replaced",
             Self::RoleDeleted => "role_deleted",
+            Self::RoleLost => "role_lost",
         }
     }
 }
@@ -380,6 +383,7 @@ mod tests {
             (AuditReason::OrganisationMoved, "reason=organisation_moved"),
             (AuditReason::Replaced, "reason=replaced"),
             (AuditReason::RoleDeleted, "reason=role_deleted"),
+            (AuditReason::RoleLost, "reason=role_lost"),
         ] {
             assert_eq!(Reason(reason).to_string(), line);
             assert_eq!(AuditReason::find(["roles=a", line]), Some(reason));

@@ -307,7 +307,7 @@ impl Error {
             Self::InviterLostRight => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::ApplicationUnavailable => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the organisation can no longer use the offered application; ask for a new invitation"),
             Self::SelfInvitation => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
-            Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
+            Self::PrivilegedOrphan => with(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or name each of its roles, application roles and attributes in the update", "cause", "PRIVILEGED_ORPHAN"),
             Self::PersonRequired => plain(PermissionDenied, ErrorReason::PersonRequired, "only a person can do this"),
             Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
             Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to an address that may no longer be yours; use the link in its email, or ask for a new invitation"),

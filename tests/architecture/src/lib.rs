@@ -12,6 +12,7 @@ pub mod languages;
 pub mod layers;
 pub mod log_fields;
 pub mod names;
+pub mod role_tables;
 pub mod sizes;
 pub mod sleeps;
 pub mod slices;

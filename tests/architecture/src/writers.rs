@@ -37,7 +37,7 @@ const RESERVED: [(&str, &[&str]); 13] = [
         &["audit", "entity/audit_fact", "memberships/history", "replay", "facts/released"],
     ),
     ("audit_fact", &["audit/prune", "facts/released"]),
-    ("entity::fact", &["facts"]),
+    ("entity::fact", &["facts", "entity/membership"]),
     // No rule can read the SQL of these.
     ("execute_unprepared", &["grants"]),
     ("execute_raw", &["grants"]),

@@ -5,8 +5,8 @@
 use std::{sync::LazyLock, thread};
 
 use architecture::{
-    dependencies, domain, engines, features, frozen, languages, layers, log_fields, names, sizes,
-    sleeps, slices, upgrade_gate,
+    dependencies, domain, engines, features, frozen, languages, layers, log_fields, names,
+    role_tables, sizes, sleeps, slices, upgrade_gate,
     workspace::{Member, Workspace},
     writers,
 };
@@ -27,6 +27,7 @@ fn the_workspace_follows_every_rule() {
         ring_is_the_only_provider_of_cryptography_for_tls,
         slices_never_call_slices,
         each_table_of_the_feed_has_one_writer,
+        each_table_with_roles_is_live_waiting_or_history,
         each_layer_uses_only_earlier_ones,
         files_can_be_read_in_one_go,
         folders_fit_on_a_screen,
@@ -149,6 +150,14 @@ fn files_can_be_read_in_one_go() {
 
 fn folders_fit_on_a_screen() {
     assert_rule("This folder is too full. Group its files.", &sizes::too_full(&WORKSPACE.sources));
+}
+
+fn each_table_with_roles_is_live_waiting_or_history() {
+    assert_rule(
+        "Taking a right away must reach all that waits. Classify the table in `role_tables.rs`, and add a waiting \
+         one to the places in `consequences/waiting.rs`.",
+        &role_tables::unclassified(&WORKSPACE.root),
+    );
 }
 
 fn released_tables_stay_as_they_are() {

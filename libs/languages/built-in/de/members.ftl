@@ -229,6 +229,7 @@ confirm-role = Rolle bestätigen
     .person = Person
     .service-account = Dienstkonto
     .roles = Rollen
+    .attributes = Attribute
     .new = Neue Rolle
     .warning = Bestätigen Sie nur, wenn Sie das gerade selbst veranlasst haben und wissen, wer die Rolle bekommt. Rollen in Usher gelten auch in allen Unterorganisationen.
     .confirm = Bestätigen
@@ -841,6 +842,7 @@ organisations-above = Übergeordnete Organisationen
 
 ## Members
 
+members-access-unavailable = { $access } (ruht; gilt wieder, sobald die Anwendung verfügbar ist)
 members-role-below = { $role } (auch in allen Unterorganisationen)
 people =
     { $count ->

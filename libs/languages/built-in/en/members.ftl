@@ -229,6 +229,7 @@ confirm-role = Confirm a role
     .person = Person
     .service-account = Service account
     .roles = Roles
+    .attributes = Attributes
     .new = New role
     .warning = Confirm only if you have just asked for this, and know who gets the role. Roles in Usher also apply in all sub-organisations.
     .confirm = Confirm
@@ -841,6 +842,7 @@ organisations-above = Parent organisations
 
 ## Members
 
+members-access-unavailable = { $access } (paused; returns when the application is available again)
 members-role-below = { $role } (also in all sub-organisations)
 people =
     { $count ->

@@ -229,6 +229,7 @@ confirm-role = Confirmar un rol
     .person = Persona
     .service-account = Cuenta de servicio
     .roles = Roles
+    .attributes = Atributos
     .new = Nuevo rol
     .warning = Confirme solo si acaba de solicitarlo y sabe quién recibe el rol. Los roles de Usher también se aplican en todas las suborganizaciones.
     .confirm = Confirmar
@@ -843,6 +844,7 @@ organisations-above = Organizaciones superiores
 
 ## Members
 
+members-access-unavailable = { $access } (en pausa; vuelve cuando la aplicación esté disponible de nuevo)
 members-role-below = { $role } (también en todas las suborganizaciones)
 people =
     { $count ->

@@ -229,6 +229,7 @@ confirm-role = Confirmer un rôle
     .person = Personne
     .service-account = Compte de service
     .roles = Rôles
+    .attributes = Attributs
     .new = Nouveau rôle
     .warning = Ne confirmez que si vous venez de le demander et savez qui reçoit le rôle. Les rôles dans Usher s’appliquent aussi dans toutes les sous-organisations.
     .confirm = Confirmer
@@ -844,6 +845,7 @@ organisations-above = Organisations parentes
 
 ## Members
 
+members-access-unavailable = { $access } (en pause ; revient dès que l’application est de nouveau disponible)
 members-role-below = { $role } (aussi dans toutes les sous-organisations)
 people =
     { $count ->

@@ -221,7 +221,7 @@ async fn the_evidence_shows_moves_identifiers_omissions_and_closing_rights() {
 }
 
 #[tokio::test]
-async fn a_review_says_which_roles_apply_below() {
+async fn a_review_says_which_roles_apply_below_and_which_can_return() {
     let double = Double::start().await;
     let mut ada = item("Ada");
     ada.membership.as_mut().unwrap().applications.push(MemberApplication {
@@ -229,11 +229,13 @@ async fn a_review_says_which_roles_apply_below() {
         roles: vec!["clerk".to_owned(), "planner".to_owned()],
         role_display_names: vec!["Clerk".to_owned(), "Planner".to_owned()],
         roles_applying_below: vec!["planner".to_owned()],
+        unavailable: true,
         ..Default::default()
     });
     double.review_items_are(vec![ada]);
     for path in ["", "/evidence", "/evidence.csv"] {
         let page = browse_signed_in(&double.gateway, &format!("{PATH}{path}")).await;
         page.says("Timetable: Clerk, Planner (also in all sub-organisations)");
+        page.says("(paused; returns when the application is available again)");
     }
 }

@@ -124,6 +124,9 @@ pub(crate) async fn create(
     };
     change.publish([Event::optional(api::events::APPLICATION_CREATED, id, &event)]).await?;
     facts::write(&change, &[Kind::IdUsed.about(id, change.now)]).await?;
+    if key != BuiltIn::User.key() {
+        facts::note_shaped(&change, id).await?;
+    }
     change.record(Record::of("application", id, organisation)).await?;
     let callback_secret = created.callback_secret(&service.callback_key);
     // The answer is stored for repeated requests. The secrets must not be stored.

@@ -15,13 +15,15 @@ use super::{
 };
 use crate::{
     Organisations,
+    domain::{permission::Permission, rights::Rights},
     entity::{
         application::{self, Column},
         role,
     },
     error::Error,
     foundation::{
-        application_lookup::find_managed, audit::write::Record, call::Call, writers::Update,
+        application_lookup::find_visible_to, audit::write::Record, call::Call, facts,
+        writers::Update,
     },
     shared_rules::consequences,
 };
@@ -49,7 +51,13 @@ pub(crate) async fn update(
     };
 
     let change = service.begin(call).await?;
-    let found = find_managed(&change, call, id).await?;
+    let visible = find_visible_to(&change, id, call, change.now).await?;
+    let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
+    // A suspension pauses no change that only takes access away, which the stored row will show.
+    let may_close = mask.has("open") || mask.has("for_organisations_below");
+    let is_action_paused = rights.is_action_paused && !may_close;
+    Rights { is_action_paused, ..rights.clone() }
+        .require_at_known(Permission::ApplicationsManage)?;
     if let Some(key) = &settings.default_role {
         match role::find_one(&change, role::of_application(id), key).await? {
             Some(role) => settings.row.default_role_id = Set(role.id),
@@ -108,6 +116,12 @@ pub(crate) async fn update(
         Update::new(application::Entity, Column::Id.eq(id), change.now).set_all(settings.row);
     let (changed, outdated) =
         update.exec_settings(&change, &found).await?.ok_or(Error::ApplicationNotFound)?;
+    if !only_closes(&found, &changed) {
+        rights.require(Permission::ApplicationsManage)?;
+    }
+    if changed.default_role_id != found.default_role_id {
+        facts::note_shaped(&change, id).await?;
+    }
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),
@@ -120,4 +134,21 @@ pub(crate) async fn update(
     let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
     change.commit_unless(validate_only, UpdateApplicationResponse { application }).await
+}
+
+/// Returns true if a change at most turns off `open`, with its registration, and `for_organisations_below`.
+fn only_closes(before: &application::Model, after: &application::Model) -> bool {
+    *after
+        == application::Model {
+            is_open: before.is_open && after.is_open,
+            has_registration: before.has_registration && after.has_registration,
+            has_directory_registration: before.has_directory_registration
+                && after.has_directory_registration,
+            for_organisations_below: before.for_organisations_below
+                && after.for_organisations_below,
+            registration_closed_at: after.registration_closed_at,
+            version: after.version,
+            updated_at: after.updated_at,
+            ..before.clone()
+        }
 }

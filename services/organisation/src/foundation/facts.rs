@@ -14,9 +14,9 @@ use sea_orm::entity::prelude::*;
 pub(crate) use self::{
     questions::{
         email_changed_at, ended_memberships, has_changed_member, has_had_credentials, has_left,
-        has_reduced_access, has_withdrawn_access, import_times, is_api_credential,
-        is_repaired_since, is_used, newest_access_webhook, removed_applications, stopped_accounts,
-        was_erased,
+        has_reduced_access, has_withdrawn_access, import_times, is_api_credential, is_overruled,
+        is_repaired_since, is_used, newest_access_webhook, removed_applications, shaped_by,
+        stopped_accounts, was_erased,
     },
     released::{keep_access_losses, was_corrected},
 };
@@ -47,6 +47,10 @@ pub(crate) enum Kind<'a> {
     AccessWithdrawn(Uuid),
     /// The member has lost a role in this application, but not their access.
     AccessReduced(Uuid),
+    /// The rejected access request asks for a right that was taken away since.
+    RequestOverruled,
+    /// This caller has defined or edited the role, or chosen the default role of the application or organisation.
+    ShapedBy(Uuid),
     /// This application is told about the member's changed access. The fact has the identifier of the webhook.
     AccessWebhook(Uuid),
     /// The service account was disabled or deleted.
@@ -81,10 +85,12 @@ impl<'a> Kind<'a> {
             Self::MembershipEnded => "membership_ended".to_owned(),
             Self::AccessWithdrawn(application) => format!("access_withdrawn:{application}"),
             Self::AccessReduced(application) => format!("access_reduced:{application}"),
+            Self::RequestOverruled => "request_overruled".to_owned(),
+            Self::ShapedBy(caller) => format!("shaped_by:{caller}"),
             Self::AccessWebhook(application) => format!("access_webhook:{application}"),
             Self::AccountStopped => "account_stopped".to_owned(),
             Self::AccountEnabled => "account_enabled".to_owned(),
-            Self::CredentialAdded => "credential_added".to_owned(),
+            Self::CredentialAdded => fact::CREDENTIAL_ADDED.to_owned(),
             Self::EmailChanged => "email_changed".to_owned(),
             Self::UserImported(source) => format!("user_imported:{source}"),
             Self::UserRepaired => "user_repaired".to_owned(),
@@ -100,6 +106,12 @@ impl<'a> Kind<'a> {
 /// They wait for no other change, so on PostgreSQL they share a statement with the audit records.
 pub(crate) async fn write(change: &Change<'_>, facts: &[Fact<'_>]) -> Result<(), DbErr> {
     defer(change, to_rows(change, facts)).await
+}
+
+/// Notes that the caller has [shaped](Kind::ShapedBy) a role, or the default role of an application or organisation.
+pub(crate) async fn note_shaped(change: &Change<'_>, subject: Uuid) -> Result<(), DbErr> {
+    let Some(caller) = change.caller() else { return Ok(()) };
+    write(change, &[Kind::ShapedBy(caller).about(subject, change.now)]).await
 }
 
 /// Writes one fact as [`write`] does, and returns its identifier.

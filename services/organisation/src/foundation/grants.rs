@@ -36,6 +36,7 @@ mod offer;
 mod proofs;
 mod replacement;
 pub(crate) mod roles_from_groups;
+mod stored;
 #[cfg(test)]
 mod tests;
 pub(crate) mod withdrawal;

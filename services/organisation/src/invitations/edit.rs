@@ -6,8 +6,8 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
 use super::{
-    answers::acceptance::inviter_recheck::is_orphan, offer::Offer,
-    orphans::refuse_privileged_orphan, platform_callback,
+    answers::acceptance::inviter_recheck::is_orphan, offer::Offer, orphans::privilege,
+    platform_callback,
 };
 use crate::{
     Organisations,
@@ -18,7 +18,9 @@ use crate::{
         invitation_word, membership, organisation, person, role,
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
+    foundation::{
+        audit::write::Record, call::Call, change::Change, grants::Holding, writers::Update,
+    },
     invitations,
     outbound::mail_queue,
     shared_rules::people,
@@ -101,8 +103,9 @@ pub(crate) async fn apply(
             return Err(Error::SelfInvitation);
         }
     } else {
-        if found.inviter_id != call.subject && !mask.iter().any(|path| path == "roles") {
-            refuse_privileged_orphan(change, found, offered).await?;
+        if found.inviter_id != call.subject {
+            let offered = Holding { attributes: changed.attributes(), ..offered };
+            privilege::require_named(change, found, offered, &requested, &mask).await?;
         }
         changed.inviter_id = call.subject;
         changed.inviter_kind = call.grantor_kind().into();

@@ -1,21 +1,22 @@
 //! Orphans: pending invitations whose inviter has left, or may no longer offer them.
 
+pub(super) mod privilege;
+
 use std::collections::BTreeSet;
 
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Func};
 
-use super::answers::acceptance::{self, Acceptance, inviter_recheck::is_orphan};
+use super::answers::acceptance::{self, Acceptance};
 use crate::{
     Organisations,
     entity::{
         invitation::{self, BATCH, Column, Entity, Model, State},
         membership,
-        organisation::{self, open_subtree},
+        organisation::open_subtree,
     },
     error::Error,
-    foundation::{call::Call, change::Change, grants::Holding},
-    members::roles::default_key,
+    foundation::call::Call,
 };
 
 /// Inviters or invitations that one take-over can name, and privileged invitations that are listed for it.
@@ -25,11 +26,12 @@ pub(super) const MAX_TAKE_OVER_CHOICES: usize = 100;
 const MAX_CHECKED_OFFERS: usize = 2_000;
 
 /// The orphans among some invitations.
+#[derive(Default)]
 pub(super) struct Orphans {
     pub count: usize,
-    /// Those that the caller can take over, and that offer only default roles.
+    /// Those that the caller can take over, and that are not privileged.
     pub ordinary: Vec<Model>,
-    /// Those that the caller can take over, and that offer more.
+    /// Those that the caller can take over, and that are [privileged](privilege).
     pub privileged: Vec<Model>,
 }
 
@@ -41,20 +43,23 @@ impl Orphans {
         now: Time,
     ) -> Result<Self, DbErr> {
         let mut found = filter(connection, pending, now, has_lost_inviter).await?;
-        let mut orphans = Self { count: found.len(), ordinary: Vec::new(), privileged: Vec::new() };
+        let count = found.len();
+        if count == 0 {
+            return Ok(Self::default());
+        }
         found.retain(|it| !it.is_to_inviter());
         let inviter_kind = call.grantor_kind().into();
         let by_caller = |it: &Model| Model { inviter_id: call.subject, inviter_kind, ..it.clone() };
         let offers = Vec::from_iter(found.iter().map(by_caller));
         let decisions = evaluate(connection, &offers, now).await?;
-        for (orphan, decision) in found.into_iter().zip(decisions) {
-            match decision {
-                Ok(acceptance) if acceptance.is_privileged => orphans.privileged.push(orphan),
-                Ok(_) => orphans.ordinary.push(orphan),
-                Err(_) => {}
-            }
-        }
-        Ok(orphans)
+        let takeable = found.into_iter().zip(decisions);
+        let takeable = Vec::from_iter(
+            takeable.filter_map(|(row, decision)| Some((row, decision.ok()?.offer))),
+        );
+        let ids = privilege::find_privileged(connection, &takeable).await?;
+        let (privileged, ordinary) =
+            takeable.into_iter().map(|(row, _)| row).partition(|row| ids.contains(&row.id));
+        Ok(Self { count, ordinary, privileged })
     }
 }
 
@@ -199,25 +204,4 @@ async fn evaluate(
     let pairs = BTreeSet::from_iter(offers.iter().map(|it| (it.inviter_id, it.organisation_id)));
     let inviters = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     acceptance::evaluate(connection, offers, &inviters, now).await
-}
-
-/// Refuses to revive more than default roles as a side effect. `offered` is the offer after the edit.
-pub(super) async fn refuse_privileged_orphan(
-    change: &Change<'_>,
-    found: &Model,
-    mut offered: Holding,
-) -> Result<(), Error> {
-    // The roles that the edit adds are the caller's own choice.
-    let was_offered = |key: &str| {
-        found.application_roles.split_whitespace().any(|it| it.eq_ignore_ascii_case(key))
-    };
-    for access in offered.access.values_mut() {
-        access.roles = access.roles.iter().filter(|it| was_offered(&it.key)).cloned().collect();
-    }
-    offered.attributes = found.attributes();
-    let chain = organisation::chain(change, found.organisation_id).await?;
-    if offered.is_privileged(default_key(&chain)) && is_orphan(change, found, change.now).await? {
-        return Err(Error::PrivilegedOrphan);
-    }
-    Ok(())
 }

@@ -267,12 +267,14 @@ mod tests {
         let mut ordinary = invite(&mary, &root, "ada@example.com", &["user"]).await.unwrap();
         demote(&fixture, &mary, &root).await;
 
-        for orphan in [admin, chief] {
-            for field in ["application_roles", "expires_at"] {
+        for (orphan, named, other) in
+            [(admin, "roles", "application_roles"), (chief, "application_roles", "roles")]
+        {
+            for field in [other, "expires_at"] {
                 let refused = update(&owner, orphan.clone(), &[field]).await;
                 assert_eq!(reason(refused), "INVITER_LOST_RIGHT");
             }
-            assert!(update(&owner, orphan, &["roles"]).await.unwrap().acceptable);
+            assert!(update(&owner, orphan, &[named]).await.unwrap().acceptable);
         }
         // This role is the owner's own choice.
         as_chief(&mut ordinary);

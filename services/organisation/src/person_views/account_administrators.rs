@@ -3,32 +3,31 @@
 //! An account takeover gives all of the account's access. So an administrator counts only if they could grant all of
 //! that anyway, and if no other tenant relies on the account.
 
-use api::organisation::v1::{
-    FindAccountAdministratorsRequest, FindAccountAdministratorsResponse, InvitationState,
-};
+use api::organisation::v1::{FindAccountAdministratorsRequest, FindAccountAdministratorsResponse};
 use kernel::{Fields, Malformed, Time, parse_id};
-use sea_orm::{QuerySelect as _, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::GrantorKind},
     entity::{
-        invitation::{self, InviterKind},
         membership,
         organisation::{self, PLATFORM},
     },
     error::Error,
     foundation::{
         call::Call,
-        grants::{Grantor, Member},
+        grants::{Grantor, Holding, MemberKey},
     },
-    invitations::answers::acceptance::inviter_recheck::is_orphan,
-    shared_rules::exclusive_accounts::{Ownership, fetch_exclusive},
+    shared_rules::{
+        consequences::waiting,
+        exclusive_accounts::{Ownership, fetch_exclusive},
+    },
 };
 
 /// Internal: people in one check for the administrators of an account.
 const MAX_CANDIDATES: usize = 10;
-/// Memberships and pending invitations of a person whose own administrator can count towards their MFA reset.
+/// Memberships, invitations, requests and undoable removals of a person whose own administrator can count towards their MFA reset.
 const MAX_PLACES: usize = 50;
 
 /// Returns the candidates who administer the whole account now. Needs the scope `clients.read`.
@@ -49,11 +48,11 @@ pub(crate) async fn find(
     let database = service.database.read();
     let now = service.clock.now();
     let mut administrator_ids = Vec::new();
-    if let Some(held) = AccountHoldings::read(database, user, now).await?
-        && held.belong_to_one_root(service).await?
-    {
+    let limit = Some(MAX_PLACES as u64 + 1);
+    let held = waiting::read_with_held(database, &[user], PLATFORM, limit, now).await?;
+    if held.len() <= MAX_PLACES && belongs_to_one_root(service, user).await? {
         for candidate in candidates {
-            if candidate != user && held.could_be_granted_by(database, candidate, now).await? {
+            if candidate != user && could_grant(database, candidate, &held, now).await? {
                 administrator_ids.push(candidate.to_string());
             }
         }
@@ -61,76 +60,37 @@ pub(crate) async fn find(
     Ok(FindAccountAdministratorsResponse { administrator_ids })
 }
 
-/// All that an account holds or can accept. Suspended and future memberships count too.
-struct AccountHoldings {
-    members: Vec<Member>,
-    offers: Vec<invitation::Model>,
+async fn belongs_to_one_root(service: &Organisations, user: Uuid) -> Result<bool, Error> {
+    let database = service.database.read();
+    // Adding a stranger does not make their account the tenant's, and the platform is no tenant.
+    let home = membership::Entity::find()
+        .filter(membership::Column::SubjectId.eq(user))
+        .filter(membership::Column::LacksConsent.eq(false))
+        .filter(membership::Column::OrganisationId.ne(PLATFORM));
+    let Some(home) = home.one(database).await? else { return Ok(false) };
+    let root = organisation::root(database, home.organisation_id).await?;
+    let ownership = Ownership::read(database, root).await?;
+    Ok(!fetch_exclusive(service, &ownership, &[user]).await?.is_empty())
 }
 
-impl AccountHoldings {
-    /// Reads the holdings of a user. `None` if they are too many to check.
-    async fn read(
-        connection: &db::Connection,
-        user: Uuid,
-        now: Time,
-    ) -> Result<Option<Self>, DbErr> {
-        let limit = MAX_PLACES as u64 + 1;
-        let rows = membership::Entity::find().filter(membership::Column::SubjectId.eq(user));
-        let rows = rows.limit(limit).all(connection).await?;
-        let offers = invitation::Entity::find()
-            .filter(invitation::Column::InviteeId.eq(user))
-            .filter(invitation::is_in_state(InvitationState::Pending, now));
-        let offers = offers.limit(limit).all(connection).await?;
-        if rows.len() + offers.len() > MAX_PLACES {
-            return Ok(None);
-        }
-        let mut members = Vec::new();
-        for row in rows {
-            members.extend(Member::read(connection, user, row.organisation_id).await?);
-        }
-        Ok(Some(Self { members, offers }))
-    }
-
-    async fn belong_to_one_root(&self, service: &Organisations) -> Result<bool, Error> {
-        // Adding a stranger does not make their account the tenant's, and the platform is no tenant.
-        let mut rows = self.members.iter().map(Member::row);
-        let Some(home) = rows.find(|it| !it.lacks_consent && it.organisation_id != PLATFORM) else {
+/// Returns true if the candidate could grant all these holdings alone, which nobody can where approval is required.
+async fn could_grant(
+    connection: &db::Connection,
+    candidate: Uuid,
+    held: &[(MemberKey, Holding)],
+    now: Time,
+) -> Result<bool, DbErr> {
+    for &((_, place), ref holding) in held {
+        let rights = membership::rights(connection, candidate, place, now).await?;
+        let grantor = Grantor { kind: GrantorKind::Person, rights: &rights, to_self: false };
+        if !rights.allow(Permission::MembersUpdate)
+            || grantor.require(holding).is_err()
+            || organisation::invitation_policy(connection, place).await?.approval_required()
+        {
             return Ok(false);
-        };
-        let database = service.database.read();
-        let root = organisation::root(database, home.organisation_id).await?;
-        let ownership = Ownership::read(database, root).await?;
-        Ok(!fetch_exclusive(service, &ownership, &[home.subject_id]).await?.is_empty())
-    }
-
-    async fn could_be_granted_by(
-        &self,
-        connection: &db::Connection,
-        candidate: Uuid,
-        now: Time,
-    ) -> Result<bool, DbErr> {
-        for member in &self.members {
-            let organisation = member.row().organisation_id;
-            let rights = membership::rights(connection, candidate, organisation, now).await?;
-            let grantor = Grantor { kind: GrantorKind::Person, rights: &rights, to_self: false };
-            if !rights.allow(Permission::MembersUpdate)
-                || grantor.require(member.holding()).is_err()
-            {
-                return Ok(false);
-            }
         }
-        for offer in &self.offers {
-            let as_theirs = invitation::Model {
-                inviter_id: candidate,
-                inviter_kind: InviterKind::Person,
-                ..offer.clone()
-            };
-            if is_orphan(connection, &as_theirs, now).await? {
-                return Ok(false);
-            }
-        }
-        Ok(true)
     }
+    Ok(true)
 }
 
 #[cfg(test)]
@@ -141,7 +101,7 @@ mod tests {
     use crate::{
         applications::tests as applications,
         entity::role,
-        invitations::tests::{accept, application, demote, invite, revoke},
+        invitations::tests::{accept, application, demote, invite, policy, revoke},
         testing::{Account, TestService},
         tree::organisations::tests::reserve,
     };
@@ -150,6 +110,7 @@ mod tests {
         #[long_on_postgres]
         an_administrator_must_cover_all_rights,
         reserved_and_application_roles_count_too,
+        an_undo_and_the_need_for_approval_count_too,
         #[long_on_postgres]
         a_shared_account_has_no_administrator
     );
@@ -221,6 +182,26 @@ mod tests {
         let college = fixture.organisation(&owner, "College", &root).await;
         invite(&staff, &college, &bob.email, &["approver"]).await.unwrap();
         assert!(!counts(&fixture, &owner, &bob).await, "an invitation to a reserved role");
+    }
+
+    async fn an_undo_and_the_need_for_approval_count_too(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let head = fixture.member("head@example.com", &school, &["owner"]).await;
+        let ada = fixture.member("ada@example.com", &school, &["user"]).await;
+        fixture.grant(&ada, root.parse().unwrap(), &["admin"]).await;
+        let request = api::organisation::v1::RemoveMembershipRequest {
+            organisation_id: root.clone(),
+            user_id: ada.id.to_string(),
+            ..Default::default()
+        };
+        owner.memberships().remove_membership(request).await.unwrap();
+        assert!(!counts(&fixture, &head, &ada).await, "a removal that can be undone");
+        assert!(counts(&fixture, &owner, &ada).await);
+
+        policy(&fixture, &school, |row| row.approval_required = true).await;
+        assert!(!counts(&fixture, &owner, &ada).await, "a role that needs approval");
     }
 
     async fn a_shared_account_has_no_administrator(test_infra: TestInfra) {

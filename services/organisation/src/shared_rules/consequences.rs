@@ -15,7 +15,7 @@
 //! 4. The roles of the root (`lock_roles`).
 //! 5. Invitations ([`settlement::lock_offered`]), then their rows in the mail queue.
 //! 6. The copies of people.
-//! 7. Memberships, also the grantor's (`lock_rights`), then their undoable removals.
+//! 7. Memberships, also the grantor's (`lock_rights`), then undoable removals and lapsed memberships.
 //! 8. Applications, and the organisation that must keep an owner.
 //! 9. Access requests, then the inbox rows of the emails that they share.
 //! 10. Facts about service accounts. Locks 6 to 8 already guard all other facts.
@@ -45,6 +45,7 @@ mod reports;
 pub(crate) mod requests;
 pub(crate) mod settlement;
 pub(crate) mod unbooked;
+pub(crate) mod waiting;
 
 use std::{collections::BTreeSet, pin::Pin};
 
@@ -60,6 +61,7 @@ pub(crate) use self::{accounts::AccountEffect, reports::action_of};
 use self::{
     reports::{announce, records, report},
     settlement::Offered,
+    waiting::Loss,
 };
 use crate::{
     domain::{role::Roles, validity::Validity},
@@ -107,8 +109,8 @@ pub(crate) enum Cause<'a> {
     TakeOver,
     /// A membership reaches its start.
     Start,
-    /// A caller withdraws a member's access to this application. They may have had none.
-    Withdrawal(MemberKey, Uuid),
+    /// A caller withdraws a person's access to this application, with these roles. They may have had none.
+    Withdrawal(MemberKey, Uuid, &'a Roles),
     /// A caller suspends a member.
     Suspension,
     /// A member with these roles leaves or is removed.
@@ -182,6 +184,10 @@ async fn derive(
         | Cause::Update(_, _, offered)
         | Cause::Invitation(_, offered)
         | Cause::Approval(_, offered) => {
+            // An invitation or an approval only adds roles.
+            if matches!(cause, Cause::Grant(_) | Cause::Update(..)) {
+                take_lost_roles(change, difference).await?;
+            }
             report(change, difference, cause).await?;
             let has_joined = matches!(difference.0[..], [(_, Effect::Created { .. }), ..]);
             offered.settle(change, has_joined).await?;
@@ -232,9 +238,14 @@ async fn derive(
                 requests::close_granted(change, member).await?;
             }
         }
-        Cause::Withdrawal(member, application) => {
-            endings::end_offers_of_access(change, *member, *application).await?;
+        Cause::Withdrawal(member, application, roles) => {
+            let loss = Loss::Application(*application, roles);
+            let has_trimmed = waiting::take(change, *member, &loss).await?;
             report(change, difference, cause).await?;
+            if has_trimmed && members.is_empty() {
+                let effect = Effect::AccessWithdrawn(*application);
+                change.record(reports::record(*member, &effect, cause)).await?;
+            }
         }
         Cause::Founding | Cause::BindingLeft(_) => {
             report(change, difference, cause).await?;
@@ -276,6 +287,25 @@ async fn derive(
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);
             requests::withdraw(change, is_for_it, AuditReason::ApplicationRemoved).await?;
             webhooks::access::about_removal(change, application).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Takes the roles that a demotion has ended from all that waits for the member.
+async fn take_lost_roles(change: &Change<'_>, difference: &Difference) -> Result<(), DbErr> {
+    for (member, effect) in &difference.0 {
+        let loss = match effect {
+            Effect::Updated { before, roles } => {
+                Loss::between(change, member.1, before, roles).await?
+            }
+            Effect::AccessGranted { lost, is_demotion: true, .. } => {
+                Some(Loss::ApplicationRoles(lost))
+            }
+            _ => None,
+        };
+        if let Some(loss) = loss {
+            waiting::take(change, *member, &loss).await?;
         }
     }
     Ok(())

@@ -1,5 +1,7 @@
 //! The member, invitee or requester who gets the confirmed role.
 
+use std::collections::BTreeMap;
+
 use api::{
     Reason,
     organisation::v1::{
@@ -21,8 +23,11 @@ pub(super) struct RoleRecipient {
     pub organisation_id: String,
     /// The application of their invitation or request. May be empty.
     pub application_id: String,
-    /// The name of the application that comes with an approved invitation. May be empty.
+    /// The name of the application that comes with an invitation. May be empty.
     pub offered_application: String,
+    /// The roles in that application, by their names if these are known.
+    pub application_roles: Vec<String>,
+    pub attributes: BTreeMap<String, String>,
     pub email: String,
     pub name: String,
     pub is_service_account: bool,
@@ -84,6 +89,9 @@ impl RoleRecipient {
                 let invitation = found.into_inner().invitation.unwrap_or_default();
                 Self {
                     obstacle: invitation_obstacle(&invitation, action),
+                    application_roles: gateway_web::offer::application_roles(&invitation).to_vec(),
+                    offered_application: invitation.application_display_name,
+                    attributes: invitation.attributes,
                     organisation_id: invitation.organisation_id,
                     application_id: invitation.application_id,
                     email: invitation.email,
@@ -107,6 +115,7 @@ impl RoleRecipient {
                     roles: request.roles,
                     role_names: request.role_display_names,
                     offered_application: request.offered_application_display_name,
+                    application_roles: request.offered_application_roles,
                     ..Default::default()
                 }
             }

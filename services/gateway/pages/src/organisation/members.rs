@@ -200,7 +200,11 @@ pub(super) fn key_of(member: &Membership, organisation: &str) -> String {
 /// Names an application with a member's roles in it: "Gradebook: Teacher".
 pub(super) fn access_in_words(application: &MemberApplication) -> String {
     let name = kernel::isolate(&application.display_name);
-    format!("{name}: {}", application_role_list(&held_names(application)))
+    let access = format!("{name}: {}", application_role_list(&held_names(application)));
+    match application.unavailable {
+        true => gateway_web::translate_with("members-access-unavailable", "access", &access),
+        false => access,
+    }
 }
 
 /// Says whether a member has two-step verification, where that is known.

@@ -99,8 +99,11 @@ mod tests {
 
     #[test]
     fn the_banner_names_the_inviter_of_a_privileged_invitation() {
-        let invitation =
-            Invitation { inviter_display_name: "Mary".to_owned(), ..Default::default() };
+        let invitation = Invitation {
+            inviter_display_name: "Mary".to_owned(),
+            assigned_role_display_name: "Boss".to_owned(),
+            ..Default::default()
+        };
         let counted = CountOrphanedInvitationsResponse {
             count: 1,
             takeable: 1,
@@ -110,6 +113,7 @@ mod tests {
         };
         let banner = Orphans { counted, ..Default::default() }.render().unwrap();
         assert!(banner.contains("Invited by <bdi>Mary</bdi>"), "{banner}");
+        assert!(banner.contains("Boss"), "{banner}");
         assert!(banner.contains("It is taken over only if you tick it."), "{banner}");
     }
 }

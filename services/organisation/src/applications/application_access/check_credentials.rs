@@ -2,9 +2,7 @@ use api::organisation::v1::{
     ApiCredentialAction, CheckApiCredentialAccessRequest, CheckApiCredentialAccessResponse,
 };
 use kernel::{Fields, Malformed, Uuid, parse_id};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _, Select,
-};
+use sea_orm::DbErr;
 
 use super::requested_roles::find_roles;
 use crate::{
@@ -15,17 +13,13 @@ use crate::{
         role::{BuiltIn, RoleKey},
         validity::Validity,
     },
-    entity::{
-        ancestor, application,
-        membership::{self, Column},
-        role,
-    },
+    entity::{application, role},
     error::Error,
     foundation::{
         call::Call,
-        grants::{Holding, Member},
+        grants::{Holding, MemberKey},
     },
-    shared_rules::credential_approval,
+    shared_rules::{consequences::waiting, credential_approval},
 };
 
 /// Internal: credentials in one check, which is a page of their list.
@@ -76,8 +70,8 @@ pub(crate) async fn check(
         }
         ApiCredentialAction::Rotate => {
             check.require_owner()?;
-            for row in check.memberships(&credentials).all(database).await? {
-                check.require_to_regrant(&row).await?;
+            for (member, holding) in check.holdings(&credentials, None).await? {
+                check.require_to_regrant(member, &holding).await?;
             }
         }
         ApiCredentialAction::Delete => check.require_owner()?,
@@ -132,37 +126,38 @@ impl CredentialCheck<'_> {
         Ok(self.call.grantor(&self.rights, Uuid::nil()).require(&offer)?)
     }
 
-    /// Requires that the caller could grant all of a membership, because a new secret gives them its use.
-    ///
-    /// A membership that gives nothing at present counts too, since it can come back.
-    async fn require_to_regrant(&self, row: &membership::Model) -> Result<(), Error> {
+    /// Requires that the caller could grant all of a holding, because a new secret gives them its use.
+    async fn require_to_regrant(
+        &self,
+        (subject, organisation): MemberKey,
+        holding: &Holding,
+    ) -> Result<(), Error> {
         let database = self.service.database.read();
-        let member = Member::read(database, row.subject_id, row.organisation_id).await?;
-        let Some(member) = member else { return Ok(()) };
-        let rights = self.service.rights(self.call, database, row.organisation_id).await?;
+        let rights = self.service.rights(self.call, database, organisation).await?;
         // Neither state may keep an owner from replacing a stolen secret.
         let rights = Rights { archived: false, suspended: false, ..rights };
-        self.call.grantor(&rights, row.subject_id).require(member.holding())?;
-        credential_approval::require(database, &rights, row.organisation_id).await
+        self.call.grantor(&rights, subject).require(holding)?;
+        credential_approval::require(database, &rights, organisation).await
     }
 
     async fn rotatable(&self, mut credentials: Vec<Uuid>) -> Result<Vec<String>, Error> {
-        let rows = self.memberships(&credentials).limit(MAX_LISTED_MEMBERSHIPS);
-        for row in rows.all(self.service.database.read()).await? {
-            if !is_allowed(self.require_to_regrant(&row).await)? {
-                credentials.retain(|id| *id != row.subject_id);
+        for (member, holding) in self.holdings(&credentials, Some(MAX_LISTED_MEMBERSHIPS)).await? {
+            if !is_allowed(self.require_to_regrant(member, &holding).await)? {
+                credentials.retain(|id| *id != member.0);
             }
         }
         Ok(credentials.iter().map(Uuid::to_string).collect())
     }
 
-    /// Selects the memberships of credentials. Their binding allows none outside the subtree.
-    fn memberships(&self, credentials: &[Uuid]) -> Select<membership::Entity> {
-        membership::Entity::find()
-            .filter(Column::SubjectId.is_in(credentials.iter().copied()))
-            .filter(Column::IsServiceAccount.eq(true))
-            .filter(Column::OrganisationId.in_subquery(ancestor::subtree(self.organisation)))
-            .order_by_asc(Column::OrganisationId)
+    /// Returns all that credentials hold or can get back. Their binding allows nothing outside the subtree.
+    async fn holdings(
+        &self,
+        credentials: &[Uuid],
+        limit: Option<u64>,
+    ) -> Result<Vec<(MemberKey, Holding)>, DbErr> {
+        let database = self.service.database.read();
+        let now = self.service.clock.now();
+        waiting::read_with_held(database, credentials, self.organisation, limit, now).await
     }
 }
 

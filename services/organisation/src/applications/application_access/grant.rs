@@ -1,5 +1,5 @@
 use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAccessResponse};
-use kernel::{Fields, parse_id};
+use kernel::{Fields, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
 use super::{invited, requested_roles::find_roles};
@@ -60,7 +60,7 @@ pub(crate) async fn grant(
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
     call.require_no_other_application(Some(application))?;
-    let offered = settlement::lock_offered(&change, subject, organisation).await?;
+    let offered = settlement::lock_offered_below(&change, subject, organisation).await?;
     // A replay only takes roles away. Those that are stored without a booking would return with the next one.
     let found = match call.is_usher() {
         true => application::find_at_or_above(&change, application, organisation).await?,
@@ -96,13 +96,15 @@ pub(crate) async fn grant(
     let after = member.holding().clone().with_access(&found, roles.clone());
     let grant = grantor.change(&member, after, change.now)?;
     let held = member.holding().access.get(&application);
-    // In a suspended root, only a demotion gets this far, and nobody could approve it.
-    let gains = !rights.suspended
-        && roles.iter().any(|role| held.is_none_or(|held| !held.roles.contains(role.id)));
+    // Nobody could approve anything in a suspended root, so a demotion to the default role needs no approval there.
+    let is_exempt = |role: Uuid| rights.suspended && role == found.application.default_role_id;
+    let is_held = |role: Uuid| held.is_some_and(|held| held.roles.contains(role));
+    let gains = roles.iter().any(|role| !is_held(role.id) && !is_exempt(role.id));
     if gains
         && !member.row().is_service_account
         && organisation::invitation_policy(&change, organisation).await?.approval_required()
     {
+        rights.require_not_suspended()?;
         return Err(Error::ApprovalRequired);
     }
     if gains {

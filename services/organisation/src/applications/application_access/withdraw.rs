@@ -11,9 +11,9 @@ use crate::{
     shared_rules::consequences::settlement,
 };
 
-/// Removes a member's access to an application. Removing it twice has the same effect as removing it once.
+/// Removes a person's access to an application. Removing it twice has the same effect as removing it once.
 ///
-/// Their open invitations and requests for the application at this organisation end, too.
+/// Nothing that waits for them brings it back, whether they are a member or not.
 ///
 /// This also works if the organisation was moved and can no longer use the application.
 ///
@@ -45,13 +45,22 @@ pub(crate) async fn withdraw(
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
     call.require_no_other_application(Some(application))?;
-    settlement::lock_offered(&change, subject, organisation).await?;
+    settlement::lock_offered_below(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
     let access = member.as_ref().and_then(|it| it.holding().access.get(&application));
     if !application_access::etag_matches(&etag, access.map(|access| &access.roles)) {
         return Err(Error::EtagMismatch);
     }
-    if !departure::withdraw_access(&change, member.as_ref(), application).await? {
+    let key = (subject, organisation);
+    let mut had_access =
+        departure::withdraw_access(&change, key, member.as_ref(), application).await?;
+    // Without a membership to lock, the withdrawal may have waited for an undo, an approval or a group that made one.
+    if member.is_none()
+        && let Some(new) = Member::lock(&change, subject, organisation).await?
+    {
+        had_access = departure::withdraw_access(&change, key, Some(&new), application).await?;
+    }
+    if !had_access {
         let usable = application::find_usable(&change, application, organisation).await?;
         usable.ok_or(Error::ApplicationNotFound)?;
     }

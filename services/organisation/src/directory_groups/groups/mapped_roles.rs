@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use kernel::{AuditAction, Time};
-use sea_orm::entity::prelude::*;
+use sea_orm::{QuerySelect as _, entity::prelude::*};
 
 use crate::{
     domain::role::{BuiltIn, Role, Roles},
     entity::{
-        application, application_access,
+        application_access,
         lapsed_membership::{self, GrantTimes},
-        role,
     },
     error::Error,
     foundation::{
@@ -105,22 +104,14 @@ impl Place {
     /// Returns what an earlier membership had besides the roles of groups, and forgets it.
     async fn take_lapsed(&self, change: &Change<'_>) -> Result<(Holding, GrantTimes), DbErr> {
         let key = (self.subject, self.organisation);
-        let found = lapsed_membership::Entity::find_by_id(key).one(change.connection()).await?;
-        let Some(lapsed) = found else { return Ok(Default::default()) };
+        // The lock waits for a withdrawal that takes access from this row.
+        let found = lapsed_membership::Entity::find_by_id(key).lock_exclusive();
+        let Some(lapsed) = found.one(change.connection()).await? else {
+            return Ok(Default::default());
+        };
         lapsed_membership::Entity::delete_by_id(key).exec(change.connection()).await?;
-
-        let mut holding = Holding { is_suspended: lapsed.is_suspended, ..Holding::default() };
-        holding.attributes = lapsed.returning_attributes(change.now);
-        let times = lapsed.returning_roles(change.now);
-        let roles = role::Column::Id.is_in(times.keys().copied());
-        let roles = role::Entity::find().filter(roles).all(change.connection()).await?;
-        for id in BTreeSet::from_iter(roles.iter().map(|it| it.owner_id)) {
-            if let Some(found) = application::find_at_or_above(change, id, key.1).await? {
-                let own = roles.iter().filter(|it| it.owner_id == id);
-                holding = holding.with_access(&found, own.map(role::Model::role).collect());
-            }
-        }
-        Ok((holding, times))
+        let holding = Holding::of_lapsed(change, &lapsed, change.now).await?;
+        Ok((holding, lapsed.returning_roles(change.now)))
     }
 
     /// Ends the membership, and keeps what returns with it.

@@ -28,6 +28,17 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// The kind of the fact that a service account is an API credential.
+pub(crate) const CREDENTIAL_ADDED: &str = "credential_added";
+
+/// Returns the condition that the subject in a column is an API credential.
+pub(crate) fn is_api_credential(subject: impl ColumnTrait) -> Expr {
+    let added = Entity::find()
+        .filter(Column::SubjectId.into_expr().equals(subject.as_column_ref()))
+        .filter(Column::Kind.eq(CREDENTIAL_ADDED));
+    Expr::exists(added.into_query())
+}
+
 /// Returns the statements that store these rows, in the order of their keys. No row replaces a newer one.
 pub(crate) fn upserts(mut rows: Vec<Model>) -> Vec<InsertStatement> {
     rows.sort_by_key(|it| (it.at, it.id));

@@ -10,7 +10,7 @@ use crate::{
         validity::Validity,
     },
     entity::{
-        ancestor, membership_role,
+        ancestor, fact, membership_role,
         organisation::{self, PLATFORM},
         role,
     },
@@ -193,7 +193,7 @@ pub(crate) async fn has_permanent_owner(
     Ok(permanent_owners(connection, organisation, now).one(connection).await?.is_some())
 }
 
-/// Selects the active owners of an organisation whose membership does not end.
+/// Selects the active owners of an organisation whose membership does not end. An API credential never counts.
 pub(crate) fn permanent_owners(
     connection: &db::Connection,
     organisation: Uuid,
@@ -202,9 +202,21 @@ pub(crate) fn permanent_owners(
     let owner = membership_role::Entity::find()
         .filter(membership_role::Column::RoleId.eq(BuiltIn::Owner.id()))
         .filter(membership_role::Column::OrganisationId.eq(organisation))
+        .filter(fact::is_api_credential(membership_role::Column::SubjectId).not())
         .filter(is_active(now))
         .filter(Column::ExpiresAt.is_null());
     join_membership(connection, owner)
+}
+
+/// Returns true if an API credential has a role of a root.
+pub(crate) async fn is_held_by_credential(
+    connection: &db::Connection,
+    role: Uuid,
+) -> Result<bool, DbErr> {
+    let held = membership_role::Entity::find()
+        .filter(membership_role::Column::RoleId.eq(role))
+        .filter(fact::is_api_credential(membership_role::Column::SubjectId));
+    Ok(held.one(connection).await?.is_some())
 }
 
 /// Returns true if the platform has a permanent owner.

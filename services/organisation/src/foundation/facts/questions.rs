@@ -68,6 +68,24 @@ pub(crate) async fn has_reduced_access(
         || reductions.one(connection).await?.is_some())
 }
 
+/// Returns true if a right that a rejected request asks for was taken away since.
+pub(crate) async fn is_overruled(
+    connection: &db::Connection,
+    request: Uuid,
+) -> Result<bool, DbErr> {
+    Ok(about(connection, &[request], &[Kind::RequestOverruled]).one(connection).await?.is_some())
+}
+
+/// Returns those of the roles, applications and organisations that a caller has [shaped](Kind::ShapedBy).
+pub(crate) async fn shaped_by(
+    connection: &db::Connection,
+    caller: Uuid,
+    subjects: &[Uuid],
+) -> Result<HashSet<Uuid>, DbErr> {
+    let found = about(connection, subjects, &[Kind::ShapedBy(caller)]).all(connection).await?;
+    Ok(found.iter().map(|fact| fact.subject_id).collect())
+}
+
 /// Returns true if a person has left an organisation, or one below it.
 pub(crate) async fn has_left(
     connection: &db::Connection,

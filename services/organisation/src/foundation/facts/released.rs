@@ -32,9 +32,11 @@ pub(super) fn select(
     kind: Kind<'_>,
 ) -> Vec<SelectStatement> {
     let Some((shows_it, pruned_kinds)) = evidence(kind) else { return Vec::new() };
+    // Release 0.5.0 marks its records as having facts, but stores none of this kind.
+    let lacks_fact = (!matches!(kind, Kind::ShapedBy(_))).then(|| Column::HasFacts.eq(false));
     let records = scope
         .rows::<Entity>(connection, Column::TargetId, Column::OrganisationId)
-        .filter(Column::HasFacts.eq(false))
+        .apply_if(lacks_fact, QueryFilter::filter)
         .filter(Column::Refusal.eq(""))
         .filter(shows_it)
         .select_only()
@@ -75,7 +77,13 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
         }
         // No single record shows it: see `last_reduction`.
         Kind::AccessReduced(_) => return None,
-        Kind::AccessWebhook(_) | Kind::CredentialAdded => return None,
+        Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
+        Kind::ShapedBy(caller) => {
+            let changes_default = did(&[ApplicationsUpdate, OrganisationsUpdate])
+                .and(Column::Details.like("%settings=%default_role%"));
+            let shapes = did(&[RolesCreate, RolesUpdate]).or(changes_default);
+            (shapes.and(Column::ActorId.eq(caller)), vec![])
+        }
         Kind::AccountStopped => (
             did(&[ServiceAccountsDelete, ServiceAccountsDisable]).and(is_about("service_account")),
             vec![PrunedKind::AccountStopped],

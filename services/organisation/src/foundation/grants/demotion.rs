@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kernel::Time;
+use kernel::{Time, Uuid};
 
 use super::Holding;
 use crate::domain::{
@@ -36,13 +36,24 @@ pub(super) fn adds_only_lesser_roles(
         && !after.renews(before, now)
 }
 
+/// Returns true if a change takes a role in an application away, and adds no greater one.
+pub(super) fn is_in(application: Uuid, before: &Holding, after: &Holding) -> bool {
+    let added = after.without(before).access.remove(&application);
+    let added = added.map(|access| access.roles).unwrap_or_default();
+    before.without(after).access.get(&application).is_some_and(|lost| {
+        let is_replaced =
+            |old: &Role| added.iter().any(|new| is_lesser(old, new, old.id == lost.default_role));
+        !lost.roles.iter().all(is_replaced)
+    })
+}
+
 /// Returns true if a role of an application allows less than another.
 ///
 /// An application may go by the keys alone. So of two roles that look alike, only the default role is the lesser.
-fn is_lesser(new: &Role, old: &Role, is_default: bool) -> bool {
-    let wanted: BTreeSet<_> = new.application_permissions.split_whitespace().collect();
-    let held: BTreeSet<_> = old.application_permissions.split_whitespace().collect();
-    let is_within = wanted.is_subset(&held) && (old.applies_below || !new.applies_below);
-    let is_alike = wanted == held && new.applies_below == old.applies_below;
+fn is_lesser(role: &Role, other: &Role, is_default: bool) -> bool {
+    let wanted: BTreeSet<_> = role.application_permissions.split_whitespace().collect();
+    let held: BTreeSet<_> = other.application_permissions.split_whitespace().collect();
+    let is_within = wanted.is_subset(&held) && (other.applies_below || !role.applies_below);
+    let is_alike = wanted == held && role.applies_below == other.applies_below;
     is_within && (is_default || !is_alike)
 }

@@ -32,6 +32,8 @@ pub(crate) enum Effect {
         application: Uuid,
         roles: Roles,
         lost: Roles,
+        /// True if they have lost a role, and no greater one takes its place.
+        is_demotion: bool,
     },
     AccessWithdrawn(Uuid),
 }

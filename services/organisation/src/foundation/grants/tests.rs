@@ -9,7 +9,10 @@
 //! - `invariants`: the three rules that must hold after each step.
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
-//! - `links`: expired and renewed links, which must undo no later decision.
+//! - `ledger`: what was taken away, and the tries to get it back.
+//! - `adoption`: edits and take-overs of invitations.
+//! - `definitions`: changed, replaced and default roles.
+//! - `credentials`: an API credential, and the rotation of its secret.
 //! - `managing`: an application with the scope `api.manage` tries steps first, and must keep to its limits.
 //! - `reviews`: the decisions of access reviews, and their rules.
 //! - `billing`: the platform limits its application and suspends a root, and the steps go on.
@@ -17,31 +20,42 @@
 //!
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
 
+mod adoption;
 mod billing;
 mod consequences;
+mod credentials;
+mod definitions;
 mod directory;
 mod inheritance;
 mod invariants;
-mod links;
+mod ledger;
 mod managing;
 mod origins;
 mod reviews;
 mod snapshot;
 mod steps;
+mod waiting;
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashSet},
+    collections::{BTreeMap, BTreeSet, HashSet, VecDeque},
     ops::Range,
 };
 
-use api::organisation::v1::{CreateRoleRequest, Membership, SignInFactor, UpdateMembershipRequest};
+use api::organisation::v1::{
+    CreateApplicationRequest, Membership, SignInFactor, UpdateMembershipRequest,
+};
 use kernel::{Duration, Uuid};
 use prost_types::FieldMask;
 use testkit::{TestInfra, size};
 
-use self::{directory::Directory, snapshot::Snapshot, steps::Kind};
+use self::{
+    directory::Directory,
+    ledger::Ledger,
+    snapshot::Snapshot,
+    steps::{Kind, Target},
+};
 use crate::{
-    applications::tests::{create, grant},
+    applications::tests::{create, grant, new},
     entity::organisation::PLATFORM,
     invitations::tests::policy,
     testing::{Account, Dice, TestService},
@@ -92,13 +106,15 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
                 world.succeeded.insert(step.kind);
                 story.push(world.describe(&step));
                 world.directory.note_moves(&before, &after);
-                world.note_overruled(&step, &before, &after);
                 world.note_consent(&step, &before, &after);
             }
             let limits = attempt.map_or(Ok(()), |it| it.check(&step, &answer, &before, &after));
             if let Err(why) = limits.and(world.check(&step, &answer, &before, &after).await) {
                 let last = world.describe(&step);
                 panic!("seed {seed}: {why}\nafter {last} ({answer})\nand {story:#?}");
+            }
+            if answer == "OK" && world.ledger.note(&step, &before, &after) {
+                world.plan_tries(step.subject, &before);
             }
             world.note_lapses(&step, &before, &after);
             before = after;
@@ -124,8 +140,13 @@ struct World {
     /// The subject and the organisation of each membership that its person, or one of their managers, has wanted.
     /// The directory counts as a manager.
     consents: HashSet<(Uuid, Uuid)>,
-    /// The invitations that were open when a caller took from their invitee what they offer.
-    overruled: BTreeSet<Uuid>,
+    ledger: Ledger,
+    /// The steps that come before any further one is drawn.
+    tries: VecDeque<(Kind, Target)>,
+    /// The API credential and its root.
+    credential: (Uuid, Uuid),
+    /// Each application, with those who have changed its default role.
+    default_setters: BTreeSet<(Uuid, Uuid)>,
     directory: Directory,
     /// The open access reviews, each with true if it is about an application.
     reviews: Vec<(String, bool)>,
@@ -140,7 +161,10 @@ impl World {
             organisations: BTreeMap::new(),
             accounts: BTreeMap::new(),
             consents: HashSet::new(),
-            overruled: BTreeSet::new(),
+            ledger: Ledger::default(),
+            tries: VecDeque::new(),
+            credential: Default::default(),
+            default_setters: BTreeSet::new(),
             directory: Directory::default(),
             reviews: Vec::new(),
         }
@@ -162,15 +186,15 @@ impl World {
         let (owner, root) = self.fixture.root(name).await;
         self.join(&format!("{name}-owner"), &owner, name, &root);
         policy(&self.fixture, &root, |it| it.life_hours = 1).await;
-        let request = CreateRoleRequest {
-            organisation_id: root.clone(),
-            key: "helper".to_owned(),
-            permissions: steps::HELPER.map(str::to_owned).into(),
-            invitable: true,
-            ..Default::default()
-        };
-        owner.roles().create_role(request).await.unwrap();
-        let application = create(&owner, &root).await.id;
+        definitions::create_helper(&owner, &root).await;
+        let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
+        let created = owner.applications().create_application(request).await.unwrap();
+        let application = created.into_inner().application.unwrap().id;
+        if name == "north" {
+            let deputy = self.fixture.member("deputy@example.com", &root, &["admin"]).await;
+            self.join("deputy", &deputy, name, &root);
+            self.create_credential(&owner, name, &root).await;
+        }
         inheritance::add_chief(&owner, &application).await;
         for (letter, colleague) in [("a", "approver"), ("b", "program")] {
             let place = format!("{name}-{letter}");

@@ -9,7 +9,7 @@ use sea_orm::{
 
 use super::{
     Difference, Effect, Grant, Holding, Member, MemberKey, NewMember, bookkeeping::update,
-    proofs::Target,
+    demotion, proofs::Target,
 };
 use crate::{
     domain::role::{BuiltIn, Roles},
@@ -122,7 +122,9 @@ impl Grant {
                 (None, roles) if roles == before.and_then(roles_in) => continue,
                 (Some(roles), _) | (None, Some(roles)) => {
                     let lost = roles_in(&lost).unwrap_or_default();
-                    Effect::AccessGranted { application: id, roles, lost }
+                    let is_demotion =
+                        before.is_some_and(|before| demotion::is_in(id, before, after));
+                    Effect::AccessGranted { application: id, roles, lost, is_demotion }
                 }
                 (None, None) => Effect::AccessWithdrawn(id),
             });

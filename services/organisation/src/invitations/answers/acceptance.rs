@@ -33,7 +33,6 @@ use crate::{
         grants::{Holding, ResolvedOffer},
     },
     invitations::{inviters_own, platform_callback},
-    members::roles::default_key,
     shared_rules::offers::require_domain,
 };
 
@@ -43,8 +42,6 @@ pub(crate) struct Acceptance {
     pub policy: InvitationPolicy,
     /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
     pub is_first_owner: bool,
-    /// See [`Holding::is_privileged`].
-    pub is_privileged: bool,
 }
 
 /// The rights of inviters, by inviter and organisation.
@@ -160,12 +157,12 @@ pub(crate) async fn build_protos(
             invitation.may_revoke = is_own || rights.allow(Permission::InvitationsRevoke);
             is_mere_inviter = is_own && !rights.allow(Permission::InvitationsRead);
         }
+        if let Some(role) = context.assigned_role(offer) {
+            invitation.assigned_role_display_name.clone_from(&role.display_name);
+        }
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
             invitation.applies_below = context.applies_below(offer);
-            if let Some(role) = context.assigned_role(offer) {
-                invitation.assigned_role_display_name.clone_from(&role.display_name);
-            }
             match context.evaluate(offer, &inviter, now) {
                 Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
                     invitation.approval_required = policy.approval_required()
@@ -293,8 +290,7 @@ impl AcceptanceContext {
         let is_first_owner = self.first_owners.contains(&offer.id);
         let rights = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
         let offer = Holding { attributes: offer.attributes(), ..rights };
-        let is_privileged = offer.is_privileged(default_key(chain));
-        Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
+        Ok(Acceptance { offer, policy, is_first_owner })
     }
 
     /// Returns the invitee's membership, unless it has ended.

@@ -22,7 +22,7 @@ use crate::{
     foundation::{
         call::Call,
         change::Change,
-        grants::{Holding, Member, last_owner::require_other_owner, withdrawal},
+        grants::{Holding, Member, MemberKey, last_owner::require_other_owner, withdrawal},
     },
     shared_rules::consequences::{self, Cause, endings},
 };
@@ -76,22 +76,20 @@ pub(crate) async fn suspend(
     Ok(())
 }
 
-/// Withdraws a locked member's access to an application. Returns false if there was none.
+/// Withdraws a person's access to an application, and all that would bring it back. Returns false if they had none.
 ///
-/// The caller has locked their open invitations, because those for the application end in either case.
+/// The caller has locked their open invitations, and their membership if they have one.
 pub(crate) async fn withdraw_access(
     change: &Change<'_>,
+    (subject, organisation): MemberKey,
     member: Option<&Member>,
     application: Uuid,
 ) -> Result<bool, Error> {
-    let Some(member) = member else { return Ok(false) };
-    if let Some(access) = member.holding().access.get(&application)
-        && access.roles.iter().any(|role| member.bound_roles().contains(&role.id))
-    {
+    let access = member.and_then(|member| member.holding().access.get(&application));
+    let roles = access.map(|access| access.roles.clone()).unwrap_or_default();
+    if member.is_some_and(|member| member.bound_roles().iter().any(|id| roles.contains(*id))) {
         return Err(Denied::FromGroup.into());
     }
-    let subject = member.row().subject_id;
-    let organisation = member.row().organisation_id;
     let held = Access::SubjectId
         .eq(subject)
         .and(Access::OrganisationId.eq(organisation))
@@ -101,7 +99,7 @@ pub(crate) async fn withdraw_access(
     if had_access {
         group_queue::add_if_provisioned(change, subject, change.now).await?;
     }
-    let cause = Cause::Withdrawal((subject, organisation), application);
+    let cause = Cause::Withdrawal((subject, organisation), application, &roles);
     consequences::apply(change, difference, cause).await?;
     Ok(had_access)
 }

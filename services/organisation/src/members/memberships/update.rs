@@ -65,7 +65,7 @@ pub(crate) async fn update(
 
     let change = service.begin(call).await?;
     let offered =
-        settlement::lock_offered(&change, subject.unwrap_or_default(), organisation).await?;
+        settlement::lock_offered_below(&change, subject.unwrap_or_default(), organisation).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersUpdate)?;
     let after = match keys {

@@ -106,10 +106,22 @@ pub(crate) async fn roles_of(
     Ok(roles)
 }
 
-/// Returns the applications of each membership, sorted by name, with two queries.
+/// Returns the applications of each membership, sorted by name, with at most three queries.
 ///
 /// An application that the organisation can no longer use is left out.
 pub(crate) async fn applications_of(
+    connection: &db::Connection,
+    rows: &[Model],
+) -> Result<Vec<Vec<proto::MemberApplication>>, DbErr> {
+    let mut all = stored_applications_of(connection, rows).await?;
+    for of_member in &mut all {
+        of_member.retain(|application| !application.unavailable);
+    }
+    Ok(all)
+}
+
+/// Returns what [`applications_of`] does, and the unavailable applications, whose roles can return.
+pub(crate) async fn stored_applications_of(
     connection: &db::Connection,
     rows: &[Model],
 ) -> Result<Vec<Vec<proto::MemberApplication>>, DbErr> {
@@ -126,16 +138,25 @@ pub(crate) async fn applications_of(
     places.sort_unstable();
     places.dedup();
     let usable = application::find_usable_at_each(connection, &places).await?;
+    places.retain(|place| !usable.contains_key(place));
+    let mut others = Vec::new();
+    if !places.is_empty() {
+        let is_named = application::Column::Id.is_in(places.iter().map(|(_, id)| *id));
+        others = application::Entity::find().filter(is_named).all(connection).await?;
+    }
     let mut held = HashMap::<_, BTreeMap<_, proto::MemberApplication>>::new();
     for (row, role) in access {
-        let found = usable.get(&(row.organisation_id, row.application_id));
+        let available = usable.get(&(row.organisation_id, row.application_id));
+        let other = || others.iter().find(|other| other.id == row.application_id);
+        let found = available.map(|found| &found.application).or_else(other);
         let Some((found, role)) = found.zip(role) else { continue };
-        let name = &found.application.display_name;
+        let name = &found.display_name;
         let of_member = held.entry((row.subject_id, row.organisation_id)).or_default();
         let application = of_member.entry((sort_key(name), row.application_id)).or_default();
         application.id = row.application_id.to_string();
         application.display_name.clone_from(name);
-        if applies_below::is_passed_down(&role.role(), &found.application, row.organisation_id) {
+        application.unavailable = available.is_none();
+        if applies_below::is_passed_down(&role.role(), found, row.organisation_id) {
             application.roles_applying_below.push(role.key.clone());
         }
         application.roles.push(role.key);

@@ -7,7 +7,7 @@ use super::{VisibleRole, reserved_definitions, usage};
 use crate::{
     Organisations,
     domain::role::{BuiltIn, Role, RoleKey, Roles},
-    entity::{membership_role, organisation, role},
+    entity::{membership, membership_role, organisation, role},
     error::Error,
     foundation::{
         audit::write::Record,
@@ -135,6 +135,12 @@ async fn find_replacement(
         role::assignable_at(found.role.owner_id)
     };
     let new = role::find_one(change, among, key).await?;
+    if new.as_ref().is_some_and(|new| new.id == BuiltIn::Owner.id())
+        && membership::is_held_by_credential(change, found.role.id).await?
+    {
+        let expected = "expected a role other than owner, because an API credential has this role";
+        return Err(Fields::rejected("replacement", expected).into());
+    }
     new.filter(|new| new.id != found.role.id).ok_or_else(|| {
         let expected = "expected another role of the same root or application";
         Fields::rejected("replacement", expected).into()
@@ -158,11 +164,11 @@ async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Replacement) ->
     let VisibleRole { role: old, organisation, .. } = found;
     let (difference, duplicates) = if old.is_application_role {
         let difference = new.write_access(change).await?;
-        usage::replace_in_application(change, old, new.role(), *organisation, change.now).await?;
+        usage::replace_in_application(change, old, new.role(), *organisation).await?;
         (difference, Vec::new())
     } else {
         let difference = new.write_below(change, old.owner_id, change.now).await?;
-        (difference, usage::replace(change, old, new.role(), change.now).await?)
+        (difference, usage::replace(change, old, new.role()).await?)
     };
     consequences::apply(change, difference, Cause::Replacement { old, duplicates }).await
 }

@@ -13,6 +13,7 @@ use crate::{
     foundation::{
         audit::write::Record,
         change::Change,
+        facts,
         grants::{Grantor, Replacement},
         writers,
     },
@@ -55,6 +56,7 @@ pub(crate) async fn write(
     reserved_definitions::require_to_define(change, grantor.rights, replaced.as_ref(), created)
         .await?;
     insert(change, created, replacement).await?;
+    facts::note_shaped(change, created.id).await?;
 
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional(api::events::ROLE_CREATED, created.id, &event)]).await?;

@@ -15,7 +15,7 @@ use crate::{
         role::{self, Column},
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call, writers::Update},
+    foundation::{audit::write::Record, call::Call, facts, writers::Update},
     members::roles,
     shared_rules::consequences,
 };
@@ -115,6 +115,7 @@ pub(crate) async fn update(
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
     let outdated = update.exec(&change, &found.role, &changed).await?.ok_or(Error::EtagMismatch)?;
+    facts::note_shaped(&change, id).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional(api::events::ROLE_UPDATED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;

@@ -15,7 +15,7 @@ use crate::{
         access_request, ancestor, application, application_access, group_mapping, invitation,
         mapped_application, membership_role, organisation, role,
     },
-    foundation::writers::Update,
+    foundation::{change::Change, facts, writers::Update},
 };
 
 /// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
@@ -71,17 +71,19 @@ pub(crate) async fn application_role_in_use(
 /// Returns the pending requests that have become duplicates, because the same person has already requested
 /// the new role.
 pub(crate) async fn replace(
-    tx: &db::Transaction,
+    change: &Change<'_>,
     old: &role::Model,
     new: &Role,
-    now: Time,
 ) -> Result<Vec<access_request::Model>, DbErr> {
+    let (tx, now) = (&**change, change.now);
     let root = old.owner_id;
     let has_default = organisation::Column::Id
         .in_subquery(ancestor::subtree(root))
         .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
     let update = Update::new(organisation::Entity, has_default, now);
-    update.set(organisation::Column::DefaultRole, &new.key).exec_without_webhook(tx).await?;
+    if update.set(organisation::Column::DefaultRole, &new.key).exec_without_webhook(tx).await? {
+        facts::note_shaped(change, root).await?;
+    }
     for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let offers_them = invitation::Column::OrganisationId
@@ -121,18 +123,21 @@ pub(crate) async fn replace(
 
 /// Replaces a role of an application in open invitations and access requests, and as the default role.
 pub(crate) async fn replace_in_application(
-    tx: &db::Transaction,
+    change: &Change<'_>,
     old: &role::Model,
     new: &Role,
     organisation: Uuid,
-    now: Time,
 ) -> Result<(), DbErr> {
+    let (tx, now) = (&**change, change.now);
     // The deletion of the role calls the application.
-    Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
+    let changed = Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
         .set(application::Column::DefaultRoleId, new.id)
         .filter(application::Column::DefaultRoleId.eq(old.id))
         .exec_without_webhook(tx)
         .await?;
+    if !changed.is_empty() {
+        facts::note_shaped(change, old.owner_id).await?;
+    }
     rename_offered(tx, offered_of_application(old.owner_id), old, new, now).await?;
     let mappings = mapped_of_application(old.owner_id);
     for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {

@@ -10,7 +10,7 @@ use crate::{
     domain::MAX_UNDO_TIME,
     entity::{
         access_request::{self, Column, Entity, Model, State},
-        invitation, membership,
+        membership,
     },
     error::Error,
     foundation::{call::Call, facts},
@@ -54,7 +54,7 @@ pub(crate) async fn reopen(
         // Its approval makes a member, so it would undo a later removal or suspension.
         return Err(Error::NothingToUndo);
     }
-    if was_access_withdrawn(&change, &found).await? {
+    if facts::is_overruled(&change, id).await? {
         return Err(Error::NothingToUndo);
     }
     let pending = access_request::pending_of(&change, found.requester_id, found.organisation_id);
@@ -95,24 +95,4 @@ pub(crate) async fn reopen(
     lifecycle::publish_mails(&change, &reopened, &others, AccessRequestMail::Asked).await?;
     let access_request = Some(reload(&change, &reopened).await?);
     change.commit(ReopenAccessRequestResponse { access_request }).await
-}
-
-/// Returns true if the requested access was withdrawn since. That would have ended the request, had it been pending.
-async fn was_access_withdrawn(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
-    let application = match found.invitation_id {
-        Some(id) => {
-            let offer = invitation::Entity::find_by_id(id).one(connection).await?;
-            offer.and_then(|it| it.application_id)
-        }
-        None => found.application_id,
-    };
-    let Some(application) = application else { return Ok(false) };
-    facts::has_withdrawn_access(
-        connection,
-        found.requester_id,
-        found.organisation_id,
-        application,
-        found.id,
-    )
-    .await
 }

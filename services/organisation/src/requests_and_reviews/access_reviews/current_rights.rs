@@ -47,7 +47,7 @@ impl Present {
     ) -> Result<Self, DbErr> {
         let rows = memberships_of(connection, items).all(connection).await?;
         let mut roles = view::roles_of(connection, &rows).await?;
-        let applications = view::applications_of(connection, &rows).await?;
+        let applications = view::stored_applications_of(connection, &rows).await?;
         let protos = view::build_protos(connection, rows.clone(), now).await?;
         let places = items.iter().map(|it| it.organisation_id).collect();
         let chains = covered(connection, review, places).await?;

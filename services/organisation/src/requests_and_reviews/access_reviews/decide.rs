@@ -144,7 +144,7 @@ async fn execute(
         }
         (Decision::Remove, Some(application)) => {
             let member = Member::lock(change, subject, place).await?;
-            departure::withdraw_access(change, member.as_ref(), application).await?;
+            departure::withdraw_access(change, row.member(), member.as_ref(), application).await?;
         }
         (Decision::Suspend, _) => departure::suspend(call, change, rights, subject, place).await?,
         _ => {}

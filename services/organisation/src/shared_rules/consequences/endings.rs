@@ -2,14 +2,16 @@
 
 use kernel::{AuditAction, AuditReason, Time};
 use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-    sea_query::LockType,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType,
 };
 
-use super::{Cause, apply, requests, settlement};
+use super::{
+    Cause, apply, requests, settlement,
+    waiting::{self, Loss},
+};
 use crate::{
     entity::{
-        access_request, invitation,
+        access_request,
         membership::{self, Column, Entity, Model},
         organisation::PLATFORM,
         removal,
@@ -41,39 +43,9 @@ pub(crate) async fn end(
     apply(change, difference, cause).await
 }
 
-/// Ends a person's pending invitations and access requests at an organisation and below it.
+/// Ends all that waits for a person at an organisation and below it.
 pub(crate) async fn end_pending_below(change: &Change<'_>, member: MemberKey) -> Result<(), DbErr> {
-    settlement::revoke_offered(change, member.0, member.1).await?;
-    requests::withdraw(change, requests::is_below(member), AuditReason::MembershipEnded).await
-}
-
-/// Ends a member's open invitations and requests for an application, which would bring withdrawn access back.
-///
-/// The caller has locked the invitations.
-pub(super) async fn end_offers_of_access(
-    change: &Change<'_>,
-    (subject, organisation): MemberKey,
-    application: Uuid,
-) -> Result<(), DbErr> {
-    use access_request::Column as Request;
-    use invitation::Column as Invitation;
-    let theirs = invitation::Entity::find()
-        .filter(Invitation::InviteeId.eq(subject))
-        .filter(Invitation::OrganisationId.eq(organisation));
-    let open = theirs.clone().filter(invitation::offers_application(application));
-    let open = open.order_by_asc(Invitation::Id).all(change.connection()).await?;
-    settlement::revoke_each(change, open, AuditReason::AccessWithdrawn).await?;
-
-    // The request of an accepted invitation does not name the application itself.
-    let offers = theirs
-        .filter(Invitation::ApplicationId.eq(application))
-        .select_only()
-        .column(Invitation::Id);
-    let is_for_it = Request::ApplicationId
-        .eq(application)
-        .or(Request::InvitationId.in_subquery(offers.into_query()));
-    let is_theirs = Request::RequesterId.eq(subject).and(Request::OrganisationId.eq(organisation));
-    requests::withdraw(change, is_theirs.and(is_for_it), AuditReason::AccessWithdrawn).await
+    waiting::take(change, member, &Loss::Membership).await.map(drop)
 }
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.

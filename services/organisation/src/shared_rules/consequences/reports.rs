@@ -102,7 +102,11 @@ pub(crate) fn action_of(effect: &Effect) -> AuditAction {
     }
 }
 
-fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>) -> Record {
+pub(super) fn record(
+    (subject, organisation): MemberKey,
+    effect: &Effect,
+    cause: &Cause<'_>,
+) -> Record {
     let member = Record::of("membership", subject, organisation);
     let access = |id| {
         Record::of("application_access", subject, organisation).detail(AuditDetail::Application(id))

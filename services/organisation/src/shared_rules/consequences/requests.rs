@@ -97,6 +97,16 @@ pub(super) fn is_below((requester, organisation): MemberKey) -> Expr {
     Column::RequesterId.eq(requester).and(is_inside)
 }
 
+/// Returns the application of a request, or that of its invitation.
+pub(super) async fn application_of(
+    connection: &db::Connection,
+    request: &Model,
+) -> Result<Option<Uuid>, DbErr> {
+    let Some(id) = request.invitation_id else { return Ok(request.application_id) };
+    let offer = invitation::Entity::find_by_id(id).one(connection).await?;
+    Ok(offer.and_then(|offer| offer.application_id))
+}
+
 async fn pending(change: &Change<'_>, which: Expr) -> Result<Vec<Model>, DbErr> {
     let pending = Entity::find().filter(which).filter(Column::State.eq(State::Pending));
     pending.all(change.connection()).await

@@ -129,21 +129,6 @@ async fn publish_settled(change: &Change<'_>, invitation: &Model) -> Result<(), 
     change.publish([Event::required(api::events::INVITATION_CALLBACK, invitation.id, &event)]).await
 }
 
-/// Revokes the invitations of a user in an organisation and below it, because their membership there ended or
-/// was suspended. The caller has locked them with [`lock_offered_below`].
-pub(super) async fn revoke_offered(
-    change: &Change<'_>,
-    invitee: Uuid,
-    organisation: Uuid,
-) -> Result<(), DbErr> {
-    revoke_each(
-        change,
-        offered_below(invitee, organisation).all(change.connection()).await?,
-        AuditReason::MembershipEnded,
-    )
-    .await
-}
-
 /// Revokes all pending invitations of a user whose account ends, except those created after `until`.
 pub(super) async fn revoke_all_offered(
     change: &Change<'_>,
@@ -202,24 +187,19 @@ pub(crate) async fn reassign(
     update.exec(tx).await.map(drop)
 }
 
-/// Selects the pending invitations of a user in an organisation and below it.
-pub(crate) fn offered_below(invitee: Uuid, organisation: Uuid) -> Select<Entity> {
-    Entity::find()
-        .filter(Column::InviteeId.eq(invitee))
-        .filter(Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
-        .filter(Column::State.eq(State::Pending))
-        .order_by_asc(Column::Id)
-}
-
 /// Locks the roles of the tree, and the open invitations of a user in an organisation and below it.
+///
+/// Each change that can take a right away needs these locks. Returns the invitations at the organisation itself.
 pub(crate) async fn lock_offered_below(
     tx: &db::Transaction,
     invitee: Uuid,
     organisation: Uuid,
-) -> Result<(), DbErr> {
+) -> Result<Offered, DbErr> {
     organisation::lock_roles(tx, organisation, false).await?;
-    let is_below = Column::OrganisationId.in_subquery(ancestor::subtree(organisation));
-    lock_open(tx, invitee, is_below).await.map(drop)
+    let is_below = ancestor::is_within(Column::OrganisationId, organisation);
+    let mut open = lock_open(tx, invitee, is_below).await?;
+    open.retain(|offer| offer.organisation_id == organisation);
+    Ok(Offered(open))
 }
 
 /// Locks the pending and expired invitations of a user at some organisations.

@@ -106,6 +106,9 @@ impl NewOrganisation {
             ..new_row(id, &above, display_name, external_id, change.now)
         };
         consequences::notify(change, write(change, &created).await?).await?;
+        if !created.default_role.is_empty() {
+            facts::note_shaped(change, id).await?;
+        }
 
         let sign_in = sign_in.plan(change, call, &created, rights).await?;
         if !sign_in.columns.is_empty() {

@@ -20,7 +20,7 @@ use crate::{
     domain::{note::Note, permission::Permission, rights::Rights, role::RoleKey},
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
+    foundation::{audit::write::Record, call::Call, change::Change, facts, writers::Update},
     shared_rules::consequences,
 };
 
@@ -175,6 +175,9 @@ pub(crate) async fn update(
     change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
     let record = Record::of("organisation", id, id).detail(AuditDetail::UpdateMask(mask));
     let mut record = record.settings(&found, &changed);
+    if changed.default_role != found.default_role {
+        facts::note_shaped(&change, id).await?;
+    }
     if changed.reserved_roles != found.reserved_roles {
         reservation::follow(&change, id).await?;
         record = record.detail(AuditDetail::Roles(changed.reserved_roles));

@@ -283,8 +283,6 @@ async fn a_suspended_root_demotes_and_never_promotes_or_prolongs(test_infra: Tes
         reason(owner.applications().grant_application_access(request).await)
     };
     assert_eq!(grant(&["editor"]).await, "OK");
-    policy(fixture, north, |it| it.approval_required = true).await;
-    assert_eq!(grant(&["viewer"]).await, "APPROVAL_REQUIRED");
 
     suspend(platform, north, "").await.unwrap();
     for (role, expected) in
@@ -292,6 +290,7 @@ async fn a_suspended_root_demotes_and_never_promotes_or_prolongs(test_infra: Tes
     {
         assert_eq!(grant(&[role]).await, expected, "{role}");
     }
+    policy(fixture, north, |row| row.approval_required = true).await;
     assert_eq!(grant(&[]).await, "OK");
     assert_eq!(grant(&["guest"]).await, SUSPENDED);
 

@@ -105,7 +105,10 @@ fn list(invitations: &[Invitation]) -> anyhow::Result<()> {
             &it.organisation_display_name,
             &it.roles.join(" "),
             &it.application_display_name,
-            &it.application_roles.join(" "),
+            &match it.application_roles.is_empty() {
+                true => it.assigned_role_display_name.clone(),
+                false => it.application_roles.join(" "),
+            },
             &Vec::from_iter(it.attributes.keys().cloned()).join(" "),
         ]);
     }

@@ -164,3 +164,31 @@ async fn invitations_and_requests_are_confirmed_within_reach() {
     owner.patch(&format!("/api/organisations/{college}"), &policy).await.expect(200);
     assert_eq!(confirm(&college, "email=dan@example.com&role=admin").await, 422);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_confirmed_role_revives_nothing_else_of_an_orphan() {
+    let scene = Scene::set().await;
+    let (wiki, _) = sign_in(&scene).await;
+    let Scene { owner, school, trust, .. } = &scene;
+    let mary = scene.platform.member(owner, trust, "mary@example.com", "admin").await;
+    let offer = json!({
+        "organisation_id": school,
+        "email": "private@example.com",
+        "application_id": wiki.id,
+        "application_roles": ["editor"],
+        "attributes": { "grade": "ninth" },
+    });
+    let id = text(&mary.post("/api/organisation-invitations", &offer).await.expect(201)["id"]);
+    let mary_id = text(&mary.get("/api/me").await.expect(200)["id"]);
+    let member = format!("/api/organisations/{trust}/members/{mary_id}");
+    owner.patch(&member, &json!({ "roles": ["user"] })).await.expect(200);
+
+    let confirm = link(&wiki, school, &format!("invitation_id={id}&role=approver"));
+    let page = scene.open(&confirm).await.body;
+    assert!(page.to_lowercase().contains("editor") && page.contains("ninth"), "{page}");
+    let reply = submit(&scene, &confirm, "").await;
+    assert!(reply.status == 422 && reply.body.contains("Take it over"), "{reply:?}");
+    let path = format!("/api/organisation-invitations/{id}");
+    let refused = owner.patch(&path, &json!({ "roles": ["user"] })).await.expect(409);
+    assert!(refused.to_string().contains("PRIVILEGED_ORPHAN"), "{refused}");
+}

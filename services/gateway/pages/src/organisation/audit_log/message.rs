@@ -126,6 +126,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", MembersSuspend, Some(MembershipEnded)) => "history-invitation-suspended",
         ("invitation", _, Some(MembershipEnded)) => "history-invitation-ended",
         ("invitation", _, Some(AccessWithdrawn)) => "history-invitation-access-withdrawn",
+        ("invitation", _, Some(RoleLost)) => "history-invitation-role-lost",
         ("invitation", _, Some(Joined)) => "history-invitation-joined",
         ("invitation", _, Some(AddressReplaced)) => "history-invitation-misdirected",
         ("invitation", _, _) if !has_reason && state == "accepted" => "history-needless",
@@ -136,6 +137,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("access_request", MembersSuspend, Some(MembershipEnded)) => "history-request-suspended",
         ("access_request", _, Some(MembershipEnded)) => "history-request-ended",
         ("access_request", _, Some(AccessWithdrawn)) => "history-request-access-withdrawn",
+        ("access_request", _, Some(RoleLost)) => "history-request-role-lost",
         ("access_request", _, Some(Granted)) => "history-request-granted",
         ("access_request", _, Some(RoleDeleted | ApplicationRemoved | OrganisationMoved)) => {
             "history-request-gone"

@@ -141,6 +141,8 @@ mod tests {
             ("members.suspend access_request reason=membership_ended", "was suspended"),
             ("members.end access_request reason=membership_ended", "a membership ended"),
             ("access_requests.withdraw access_request reason=membership_ended", "withdrew"),
+            ("members.update invitation reason=role_lost", "was taken away"),
+            ("applications.grant_access access_request reason=role_lost", "was taken away"),
             ("applications.withdraw_access invitation reason=access_withdrawn", "was removed"),
             ("applications.withdraw_access access_request reason=access_withdrawn", "was removed"),
             ("roles.delete access_request reason=role_deleted", "no longer available"),

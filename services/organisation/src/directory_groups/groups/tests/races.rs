@@ -166,10 +166,10 @@ async fn an_invitation_does_not_postpone_the_end_of_a_groups_membership(test_inf
     let fixture = &trust.fixture;
     let ada = trust.person("ada").await;
     let day = Duration::days(1);
-    let offer = invite(&trust, &ada, None, fixture.now() + day * 9).await;
     trust.make_temporary_teacher(&ada, day).await;
     let only_user = Membership { roles: texts(&["user"]), ..Default::default() };
     assert_eq!(trust.update(&ada, "roles", only_user).await, "OK");
+    let offer = invite(&trust, &ada, None, fixture.now() + day * 9).await;
 
     accept(&ada, &offer).await.unwrap();
     assert_eq!(trust.held(&ada).await, "admin user*");

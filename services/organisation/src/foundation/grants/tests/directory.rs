@@ -12,6 +12,7 @@ use super::{
     steps::{Kind, Step},
 };
 use crate::{
+    applications::tests::grant,
     directory_groups::groups::tests::{create_mapping, delete_mapping, undo, update_mapping},
     domain::role::BuiltIn,
     testing::{Account, reason},
@@ -28,6 +29,8 @@ pub(super) struct Directory {
     pub people: BTreeMap<Uuid, bool>,
     /// The group and the person. Not all of them are provisioned.
     members: BTreeSet<(Uuid, Uuid)>,
+    /// Those that have left a group, and are not back.
+    pub left: BTreeSet<(Uuid, Uuid)>,
     mappings: BTreeMap<Uuid, GroupMapping>,
     /// The mappings whose organisations have moved to another root.
     disabled: BTreeSet<String>,
@@ -59,6 +62,15 @@ impl Directory {
             let at: Uuid = mapping.organisation_id.parse().unwrap();
             if before.organisations[&at].root_id != after.organisations[&at].root_id {
                 self.disabled.insert(mapping.id.clone());
+            }
+        }
+    }
+
+    /// Notes that another role has replaced a root's `helper`.
+    pub(super) fn note_replacement(&mut self, root: Uuid, key: &str, now: &Snapshot) {
+        for mapping in self.mappings.values_mut().filter(|mapping| mapping.roles == ["helper"]) {
+            if now.organisations[&mapping.organisation_id.parse().unwrap()].root_id == root {
+                mapping.roles = vec![key.to_owned()];
             }
         }
     }
@@ -120,6 +132,18 @@ impl World {
             self.consents.extend(people.map(|person| (person, at)));
         }
         self.fixture.follow_groups().await;
+        // Direct access in a membership that rests on a group lapses with it.
+        let now = Snapshot::read(self, None).await;
+        let owner = &self.accounts.values().find(|(name, _)| name == "north-owner").unwrap().1;
+        for ((subject, at), _) in
+            now.memberships.iter().filter(|(_, held)| held.direct().is_empty())
+        {
+            let root = now.organisations[at].root_id;
+            let own = now.applications.iter().find(|one| one.organisation_id == root).unwrap();
+            let request =
+                grant(&own.id.to_string(), &at.to_string(), &self.accounts[subject].1, &[]);
+            owner.applications().grant_application_access(request).await.unwrap();
+        }
     }
 
     /// Draws the person, the group, the mapping or the change that a step is about.
@@ -152,10 +176,13 @@ impl World {
             Kind::JoinGroup => {
                 self.fixture.regroup(directory, &id.to_string(), &[subject], &[]).await;
                 self.directory.members.insert((id, subject));
+                self.directory.left.remove(&(id, subject));
             }
             Kind::LeaveGroup => {
                 self.fixture.regroup(directory, &id.to_string(), &[], &[subject]).await;
-                self.directory.members.remove(&(id, subject));
+                if self.directory.members.remove(&(id, subject)) {
+                    self.directory.left.insert((id, subject));
+                }
             }
             _ => return reason(self.change_mapping(step, now).await),
         }

@@ -35,12 +35,13 @@ impl World {
             super::reviews::a_decision_did_what_it_says(step, before, after)?;
             super::billing::a_suspended_root_gained_nothing(step, before, after)?;
             super::billing::nobody_got_what_is_not_booked(step, before, after)?;
-            self.no_link_undid_a_decision(step)?;
-            super::links::own_invitations_kept_their_inviter(before, after)?;
+            self.adopters_chose_what_they_revived(step, before, after)?;
+            self.no_secret_gave_too_much(step, after)?;
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
             self.no_stranger_was_affected(step, before, after)?;
         }
+        self.ledger.nothing_returned(step, before, after)?;
         self.all_have_what_is_due(after)?;
         self.no_group_changed_a_suspension(step, before, after)?;
         self.all_checks_agree(step).await

@@ -93,7 +93,8 @@ impl World {
             let stays = after.memberships.get(key).is_some_and(|held| {
                 held.id == earlier.id
                     && (held.expires_at.is_none() || earlier.expires_at.is_some() || may_get_end)
-                    && earlier.from_groups.is_disjoint(&held.direct())
+                    // A direct role that is replaced by one from a group stays direct.
+                    && (earlier.from_groups.is_disjoint(&held.direct()) || step.kind == Kind::ReplaceRole)
             });
             let root = |it: &Snapshot| it.organisations[&key.1].root_id;
             require(stays || root(before) != root(after), || {

@@ -130,6 +130,19 @@ impl Snapshot {
         })
     }
 
+    /// Returns the memberships with a role that allows more than `user`, in the form of [`Self::access`].
+    pub(super) fn above_user(&self) -> impl Iterator<Item = (Uuid, Uuid, Uuid)> {
+        let is_above = |id: &Uuid| ["admin", "approver", "helper"].contains(&&*self.roles[id].key);
+        let found =
+            self.memberships.iter().filter(move |(_, held)| held.roles.iter().any(is_above));
+        found.map(|((subject, at), _)| (Uuid::nil(), *subject, *at))
+    }
+
+    pub(super) fn open_invitations(&self) -> impl Iterator<Item = &invitation::Model> {
+        use invitation::State::{Expired, Pending};
+        self.invitations.iter().filter(|offer| matches!(offer.state, Pending | Expired))
+    }
+
     /// Returns an organisation and all above it.
     pub(super) fn path(&self, id: Uuid) -> Vec<Uuid> {
         std::iter::successors(Some(id), |id| self.organisations[id].parent_id).collect()

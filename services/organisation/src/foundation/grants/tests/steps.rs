@@ -4,7 +4,7 @@ use api::organisation::v1::*;
 use kernel::{Duration, Uuid};
 use prost_types::{FieldMask, Timestamp};
 
-use super::{World, snapshot::Snapshot};
+use super::{World, adoption, credentials, snapshot::Snapshot};
 use crate::{
     applications::tests::grant,
     domain::{MAX_UNDO_TIME, permission::Permission},
@@ -14,9 +14,8 @@ use crate::{
     tree::organisations::tests::sign_in::set_policy,
 };
 
-/// The permissions of each root's own role at the beginning.
-pub(super) const HELPER: [&str; 4] =
-    ["organisations.read", "members.create", "members.update", "members.suspend"];
+/// The [`Step::id`], the subject and the organisation of a step.
+pub(super) type Target = (Uuid, Uuid, Uuid);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
@@ -30,6 +29,8 @@ pub(super) enum Kind {
     GrantAccess,
     WithdrawAccess,
     Invite,
+    Edit,
+    TakeOver,
     Reissue,
     Renew,
     Accept,
@@ -39,6 +40,9 @@ pub(super) enum Kind {
     SetSignInPolicy,
     SetApprovals,
     ChangeRole,
+    ReplaceRole,
+    SetDefault,
+    Rotate,
     Archive,
     Move,
     PassTime,
@@ -56,17 +60,19 @@ pub(super) enum Kind {
 }
 
 /// Each kind of step, and how often it is drawn.
-const WEIGHTS: [(Kind, usize); 31] = [
+const WEIGHTS: [(Kind, usize); 36] = [
     (Kind::Add, 8),
-    (Kind::SetRoles, 4),
+    (Kind::SetRoles, 7),
     (Kind::SetValidity, 6),
     (Kind::Suspend, 2),
     (Kind::Resume, 4),
-    (Kind::Remove, 2),
+    (Kind::Remove, 3),
     (Kind::Restore, 3),
     (Kind::GrantAccess, 4),
     (Kind::WithdrawAccess, 4),
-    (Kind::Invite, 7),
+    (Kind::Invite, 10),
+    (Kind::Edit, 2),
+    (Kind::TakeOver, 1),
     (Kind::Reissue, 2),
     (Kind::Renew, 5),
     (Kind::Accept, 4),
@@ -75,7 +81,10 @@ const WEIGHTS: [(Kind, usize); 31] = [
     (Kind::Review, 5),
     (Kind::SetSignInPolicy, 6),
     (Kind::SetApprovals, 2),
-    (Kind::ChangeRole, 2),
+    (Kind::ChangeRole, 1),
+    (Kind::ReplaceRole, 1),
+    (Kind::SetDefault, 1),
+    (Kind::Rotate, 1),
     (Kind::Archive, 2),
     (Kind::Move, 2),
     (Kind::PassTime, 4),
@@ -154,8 +163,10 @@ impl World {
             [*kind].repeat(if self.succeeded.contains(kind) { *times } else { 3 * times })
         };
         let kinds = Vec::from_iter(WEIGHTS.iter().flat_map(weigh));
-        let mut kind = *self.dice.pick(&kinds);
-        if matches!(kind, Kind::Accept | Kind::Reissue | Kind::Renew)
+        let (planned, target) = self.tries.pop_front().unzip();
+        let mut kind = planned.unwrap_or_else(|| *self.dice.pick(&kinds));
+        if matches!(kind, Kind::Accept | Kind::Edit | Kind::Reissue | Kind::Renew)
+            && planned.is_none()
             && self.draw_target(kind, now).is_none()
         {
             kind = Kind::Invite;
@@ -168,7 +179,7 @@ impl World {
         let root = now.organisations[&places[0]].root_id;
         let at = self.mostly(&places, |id| {
             let place = &now.organisations[&id];
-            place.root_id == root && (place.depth > 1) != (kind == Kind::ChangeRole)
+            place.root_id == root && (place.depth > 1) != kind.is_redefinition()
         });
         let root = now.organisations[&at].root_id;
         let other = self.mostly(&places, |id| {
@@ -187,14 +198,14 @@ impl World {
         });
         let number = self.dice.roll(60_usize.pow(4));
         let mut step = Step { kind, actor: subject, subject, at, other, id: Uuid::nil(), number };
-        if let Some(target) = self.draw_target(kind, now) {
+        if let Some(target) = target.or_else(|| self.draw_target(kind, now)) {
             (step.id, step.subject, step.at) = target;
         }
         step.actor = match kind {
             Kind::Accept | Kind::Request => self.mostly(&accounts, |id| id == step.subject),
             _ => self.mostly(&accounts, |id| now.has(id, step.at, kind.permission())),
         };
-        if kind.is_of_directory() {
+        if kind.is_of_directory() && planned.is_none() {
             accounts.retain(|id| self.is_person(*id));
             self.aim_at_directory(&mut step, &accounts);
         }
@@ -202,22 +213,57 @@ impl World {
     }
 
     /// Draws the row, the subject and the organisation for a step that needs an earlier one.
-    fn draw_target(&mut self, kind: Kind, now: &Snapshot) -> Option<(Uuid, Uuid, Uuid)> {
+    fn draw_target(&mut self, kind: Kind, now: &Snapshot) -> Option<Target> {
         let targets: Vec<_> = match kind {
-            Kind::Accept | Kind::Reissue | Kind::Renew => {
+            Kind::Accept | Kind::Edit | Kind::Reissue | Kind::Renew => {
                 let fitting = now.invitations.iter().filter(|it| match it.state_at(now.now) {
                     invitation::State::Pending => kind != Kind::Renew,
-                    invitation::State::Expired => kind != Kind::Accept,
-                    _ => kind == Kind::Renew && self.overruled.contains(&it.id),
+                    invitation::State::Expired => matches!(kind, Kind::Reissue | Kind::Renew),
+                    _ => false,
                 });
                 fitting.map(|it| (it.id, it.invitee_id, it.organisation_id)).collect()
             }
-            // Half of the invitations offer more to members who have access already.
-            Kind::Invite if self.dice.roll(2) == 0 => now.access().collect(),
+            // Most invitations offer more to those who have something to lose.
+            Kind::Invite => match self.dice.roll(3) {
+                0 => now.access().collect(),
+                1 => now.above_user().filter(|(_, subject, _)| self.is_person(*subject)).collect(),
+                _ => Vec::new(),
+            },
+            // Most reductions hit those for whom something waits, or on whose rights it rests.
+            Kind::SetRoles | Kind::GrantAccess if self.dice.roll(4) > 0 => {
+                let is_involved = |subject| {
+                    now.open_invitations().any(|offer| {
+                        offer.invitee_id == subject
+                            || kind == Kind::SetRoles && offer.inviter_id == subject
+                    })
+                };
+                let held: Vec<_> = match kind {
+                    Kind::SetRoles => now.above_user().collect(),
+                    _ => now.access().collect(),
+                };
+                held.into_iter().filter(|(_, subject, _)| is_involved(*subject)).collect()
+            }
             Kind::WithdrawAccess if self.dice.roll(4) > 0 => {
-                let is_invited =
-                    |subject| now.invitations.iter().any(|it| it.invitee_id == subject);
-                now.access().filter(|(_, subject, _)| is_invited(*subject)).collect()
+                let offered = now.open_invitations().filter_map(|offer| {
+                    Some((offer.application_id?, offer.invitee_id, offer.organisation_id))
+                });
+                let lapsed = self
+                    .directory
+                    .lapses
+                    .iter()
+                    .flat_map(|(key, (_, roles))| roles.iter().map(|id| (*id, key.0, key.1)));
+                let removed = now.removals.iter().flat_map(|removal| {
+                    let ids = removal.application_roles.split_whitespace();
+                    ids.map(|id| (id.parse().unwrap(), removal.subject_id, removal.organisation_id))
+                });
+                let stored = lapsed
+                    .chain(removed)
+                    .map(|(id, subject, at)| (now.roles[&id].owner_id, subject, at));
+                offered.chain(stored).collect()
+            }
+            Kind::Remove if self.dice.roll(3) > 0 => Vec::new(),
+            Kind::Remove | Kind::Rotate => {
+                vec![(Uuid::nil(), self.credential.0, self.credential.1)]
             }
             Kind::Approve => {
                 let pending = now
@@ -268,6 +314,9 @@ impl World {
                 self.offer(by, step, application.unwrap_or(&now.applications[0]).id.to_string())
                     .await
             }
+            Kind::Edit | Kind::TakeOver => adoption::call(by, step).await,
+            Kind::Rotate => credentials::rotate(by, &step.at.to_string(), step.subject).await,
+            kind if kind.is_redefinition() => self.redefine(by, step, now).await,
             Kind::Reissue => reason(reissue(by, &step.id.to_string()).await),
             Kind::Renew => {
                 let offer = now.invitations.iter().find(|it| it.id == step.id).unwrap();
@@ -406,7 +455,12 @@ impl World {
                     it.membership_expires_at = self.time(step, 3, &[0, 0, 9]);
                     if has_application {
                         it.application_id = application_id;
-                        it.application_roles = vec![step.application_role().to_owned()];
+                        if step.number % 23 > 5 {
+                            it.application_roles = vec![step.application_role().to_owned()];
+                        }
+                    }
+                    if step.number % 19 < 3 {
+                        it.attributes.insert("grade".to_owned(), "9".to_owned());
                     }
                 };
                 reason(invite_with(by, &organisation_id, &subject.email, offer).await)
@@ -459,22 +513,6 @@ async fn change_organisation(by: &Account, step: &Step, now: &Snapshot) -> Strin
                     .await,
             )
         }
-        Kind::ChangeRole => {
-            let helper = now.roles.values().find(|it| it.owner_id == place.root_id).unwrap();
-            let more = step.choose(
-                0,
-                &["applications.grant", "roles.manage", "owners.manage", "organisations.update"],
-            );
-            let permissions = HELPER.into_iter().chain([more]).map(str::to_owned).collect();
-            let role = Some(Role { id: helper.id.to_string(), permissions, ..Default::default() });
-            let request = UpdateRoleRequest {
-                role,
-                update_mask: mask(&["permissions"]),
-                request_id,
-                ..Default::default()
-            };
-            reason(by.roles().update_role(request).await)
-        }
         // An archived organisation refuses most calls. So it is restored with the next step of this kind.
         Kind::Archive => {
             match now.organisations.values().find(|it| it.archived_by == Some(it.id)) {
@@ -525,17 +563,24 @@ impl Kind {
         self >= Self::Map
     }
 
+    fn is_redefinition(self) -> bool {
+        matches!(self, Self::ChangeRole | Self::ReplaceRole | Self::SetDefault)
+    }
+
     /// A permission that most actors of this step have.
     fn permission(self) -> Permission {
         match self {
             Self::Approve | Self::GrantAccess | Self::Remove => Permission::ApplicationsGrant,
             Self::Review => Permission::MembersRemove,
             Self::Move => Permission::OrganisationsMove,
+            Self::Rotate => Permission::OwnersManage,
+            Self::Edit | Self::TakeOver => Permission::InvitationsUpdate,
+            Self::ChangeRole | Self::ReplaceRole | Self::SetDefault => Permission::RolesManage,
             _ => Permission::MembersUpdate,
         }
     }
 }
 
-fn mask(paths: &[&str]) -> Option<FieldMask> {
+pub(super) fn mask(paths: &[&str]) -> Option<FieldMask> {
     Some(FieldMask { paths: paths.iter().map(|&path| path.to_owned()).collect() })
 }

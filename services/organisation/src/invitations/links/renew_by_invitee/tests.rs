@@ -92,12 +92,12 @@ async fn t12_an_old_link_undoes_no_later_decision_about_the_person(test_infra: T
 async fn t12_an_old_link_undoes_no_change_of_roles(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    let ada = fixture.member("ada@example.com", &root, &["user", "approver"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let as_admin = invite(&owner, &root, "ada@example.com", &["admin"]).await.unwrap();
     let membership = Membership {
         organisation_id: root,
         user_id: ada.id.to_string(),
-        roles: vec!["user".to_owned()],
+        roles: vec!["approver".to_owned()],
         ..Default::default()
     };
     let request = UpdateMembershipRequest {

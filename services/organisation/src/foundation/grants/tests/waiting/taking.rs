@@ -1,0 +1,152 @@
+//! Taking a right away also takes it from all that waits for the person.
+
+use api::organisation::v1::*;
+use kernel::Duration;
+use testkit::TestInfra;
+
+use super::{Scene, texts};
+use crate::{
+    directory_groups::groups::tests::create_mapping,
+    invitations::tests::{accept, policy, renew},
+    testing::{Account, reason},
+};
+
+testkit::on_both_databases!(
+    a_demotion_revokes_the_invitations_that_would_undo_it,
+    #[long_on_postgres]
+    a_lost_application_role_is_no_longer_offered,
+    a_demotion_ends_requests_and_undos,
+    #[long_on_postgres]
+    a_withdrawal_reaches_invitees_and_removed_members,
+    a_withdrawal_outlasts_the_return_to_a_group,
+    a_withdrawal_wins_against_a_simultaneous_undo,
+);
+
+async fn a_demotion_revokes_the_invitations_that_would_undo_it(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let expired = scene.offer(&scene.owner, &scene.school, &scene.ada.email, "approver", &[]).await;
+    scene.fixture.pass(Duration::days(3));
+    scene.owner = scene.fixture.renew(&scene.owner);
+    let Scene { fixture, owner, ada, root, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    let same = scene.offer(owner, root, &ada.email, "admin", &["chief"]).await;
+    let harmless = scene.offer(owner, &office, &ada.email, "user", &["chief"]).await;
+
+    scene.set_roles(ada, &["owner"]).await;
+    assert!(!scene.is_revoked(&same).await, "a promotion ends nothing");
+    scene.set_roles(ada, &["user"]).await;
+
+    let ada = &fixture.renew(ada);
+    assert_eq!(reason(accept(ada, &same.id).await), "INVITATION_REVOKED");
+    assert_eq!(reason(renew(fixture, &expired).await), "INVITATION_REVOKED");
+    accept(ada, &harmless.id).await.unwrap();
+}
+
+async fn a_lost_application_role_is_no_longer_offered(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { owner, ada, root, school, .. } = &scene;
+    scene.grant(ada, root, &["user"]).await.unwrap();
+    let by_default = scene.offer(owner, school, &ada.email, "user", &[]).await;
+    let named = scene.offer(owner, root, &ada.email, "approver", &["chief"]).await;
+
+    scene.grant(ada, root, &["chief"]).await.unwrap();
+    assert!(!scene.is_revoked(&by_default).await, "a promotion ends nothing");
+    scene.grant(ada, root, &["user", "viewer"]).await.unwrap();
+    assert!(scene.is_revoked(&named).await && !scene.is_revoked(&by_default).await);
+    scene.grant(ada, root, &["viewer"]).await.unwrap();
+    assert!(scene.is_revoked(&by_default).await);
+
+    let below = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
+    scene.withdraw(&ada.id.to_string(), root).await;
+    assert!(scene.is_revoked(&below).await);
+}
+
+async fn a_demotion_ends_requests_and_undos(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, root, school, .. } = &scene;
+    let approver = fixture.member("approver@example.com", root, &["owner"]).await;
+    let office = fixture.organisation(owner, "Office", root).await;
+    fixture.grant(ada, office.parse().unwrap(), &["admin"]).await;
+    scene.remove(ada, &office).await.unwrap();
+    policy(fixture, root, |row| row.approval_required = true).await;
+    let ask = async || {
+        let offer = scene.offer(owner, school, &ada.email, "admin", &[]).await;
+        accept(ada, &offer.id).await.unwrap().access_request_id
+    };
+    let rejected = ask().await;
+    let reason_text = "Not now.".to_owned();
+    let request = RejectAccessRequestRequest {
+        id: rejected.clone(),
+        reason: reason_text,
+        ..Default::default()
+    };
+    approver.access_requests().reject_access_request(request).await.unwrap();
+    let pending = ask().await;
+
+    scene.set_roles(ada, &["user"]).await;
+
+    let request = GetAccessRequestRequest { id: pending };
+    let found = owner.access_requests().get_access_request(request).await.unwrap();
+    assert_eq!(found.into_inner().access_request.unwrap().state(), AccessRequestState::Withdrawn);
+    let request = ReopenAccessRequestRequest { id: rejected, ..Default::default() };
+    let reopened = approver.access_requests().reopen_access_request(request).await;
+    assert_eq!(reason(reopened), "NOTHING_TO_UNDO");
+    assert_eq!(reason(scene.undo(ada, &office).await), "NOTHING_TO_UNDO");
+}
+
+async fn a_withdrawal_reaches_invitees_and_removed_members(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, root, .. } = &scene;
+    let offer = scene.offer(owner, root, "bob@example.com", "user", &["chief"]).await;
+    scene.withdraw(&offer.invitee_id, root).await;
+    assert!(scene.is_revoked(&offer).await);
+
+    scene.grant(ada, root, &["chief"]).await.unwrap();
+    scene.remove(ada, root).await.unwrap();
+    scene.withdraw(&ada.id.to_string(), root).await;
+    assert_eq!(fixture.history("applications.withdraw_access", &ada.id.to_string()).await, 1);
+    scene.undo(ada, root).await.unwrap();
+    assert_eq!(scene.access(ada, root).await, [""; 0]);
+}
+
+async fn a_withdrawal_outlasts_the_return_to_a_group(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, school, .. } = &scene;
+    let directory = fixture.directory().await;
+    fixture.provision(ada, directory, true).await;
+    let group = fixture.group(directory, "Teachers", &[ada.id]).await;
+    let mapping = GroupMapping {
+        directory_id: directory.to_string(),
+        group_name: "Teachers".to_owned(),
+        organisation_id: school.clone(),
+        roles: texts(&["approver"]),
+        ..Default::default()
+    };
+    create_mapping(&fixture.operator(), mapping, false).await.unwrap();
+    fixture.follow_groups().await;
+    scene.grant(ada, school, &["chief"]).await.unwrap();
+    let offer = scene.offer(owner, school, &ada.email, "admin", &["chief"]).await;
+
+    for (withdraws, expected) in [(false, &["chief"][..]), (true, &[])] {
+        fixture.regroup(directory, &group, &[], &[ada.id]).await;
+        assert!(!scene.is_revoked(&offer).await, "a loss that a group causes ends nothing");
+        if withdraws {
+            scene.withdraw(&ada.id.to_string(), school).await;
+        }
+        fixture.regroup(directory, &group, &[ada.id], &[]).await;
+        assert_eq!(scene.access(ada, school).await, expected);
+    }
+}
+
+async fn a_withdrawal_wins_against_a_simultaneous_undo(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { ada, root, .. } = &scene;
+    let withdraw = async |who: &Account| scene.withdraw(&who.id.to_string(), root).await;
+    for _ in 0..testkit::size(3, 20) {
+        scene.grant(ada, root, &["chief"]).await.unwrap();
+        scene.remove(ada, root).await.unwrap();
+        let (undone, ()) = tokio::join!(scene.undo(ada, root), withdraw(ada));
+        undone.unwrap();
+        assert_eq!(scene.access(ada, root).await, [""; 0]);
+    }
+}
