@@ -6,7 +6,7 @@ use self::Class::{History, Live, Waiting};
 
 #[derive(PartialEq)]
 enum Class {
-    /// Its roles are held now, or are read anew for each grant.
+    /// Its roles are held now, or are read again for each grant.
     Live,
     /// Its roles can reach a person later. [`PLACES`] must name it.
     Waiting,

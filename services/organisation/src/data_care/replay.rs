@@ -2,6 +2,7 @@
 //!
 //! Like `grpc`, this module calls the use cases, so events, webhooks and audit records follow. Its caller is Usher.
 
+mod awaited;
 mod bookings;
 mod dry_run;
 mod export;
@@ -217,7 +218,9 @@ impl Replay {
         organisation: Uuid,
         entry: &Entry,
     ) -> Result<bool, Status> {
-        let Some(member) = self.member(id, organisation).await? else { return Ok(false) };
+        let Some(member) = self.member(id, organisation).await? else {
+            return Ok(self.withdraw_awaited((id, organisation), entry).await?);
+        };
         let holding = member.holding();
         let bound = member.bound_roles();
         let mut is_kept_by_group = false;

@@ -6,7 +6,8 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
 use super::{
-    answers::acceptance::inviter_recheck::is_orphan, offer::Offer, orphans::privilege,
+    answers::acceptance::inviter_recheck::is_orphan,
+    offer::{Offer, privilege},
     platform_callback,
 };
 use crate::{

@@ -1,3 +1,4 @@
+pub(super) mod privilege;
 mod role_meaning;
 
 use api::organisation::v1 as proto;

@@ -1,13 +1,14 @@
 //! Orphans: pending invitations whose inviter has left, or may no longer offer them.
 
-pub(super) mod privilege;
-
 use std::collections::BTreeSet;
 
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Func};
 
-use super::answers::acceptance::{self, Acceptance};
+use super::{
+    answers::acceptance::{self, Acceptance},
+    offer::privilege,
+};
 use crate::{
     Organisations,
     entity::{

@@ -15,12 +15,9 @@ use crate::{
         organisation::{self, PLATFORM},
     },
     error::Error,
-    foundation::{
-        call::Call,
-        grants::{Grantor, Holding, MemberKey},
-    },
+    foundation::{call::Call, grants::Grantor},
     shared_rules::{
-        consequences::waiting,
+        consequences::waiting::{self, Right, Scope},
         exclusive_accounts::{Ownership, fetch_exclusive},
     },
 };
@@ -49,7 +46,7 @@ pub(crate) async fn find(
     let now = service.clock.now();
     let mut administrator_ids = Vec::new();
     let limit = Some(MAX_PLACES as u64 + 1);
-    let held = waiting::read_with_held(database, &[user], PLATFORM, limit, now).await?;
+    let held = waiting::read(database, Scope::Below(&[user], PLATFORM), limit, now).await?;
     if held.len() <= MAX_PLACES && belongs_to_one_root(service, user).await? {
         for candidate in candidates {
             if candidate != user && could_grant(database, candidate, &held, now).await? {
@@ -77,10 +74,10 @@ async fn belongs_to_one_root(service: &Organisations, user: Uuid) -> Result<bool
 async fn could_grant(
     connection: &db::Connection,
     candidate: Uuid,
-    held: &[(MemberKey, Holding)],
+    held: &[Right],
     now: Time,
 ) -> Result<bool, DbErr> {
-    for &((_, place), ref holding) in held {
+    for &Right { member: (_, place), ref holding, .. } in held {
         let rights = membership::rights(connection, candidate, place, now).await?;
         let grantor = Grantor { kind: GrantorKind::Person, rights: &rights, to_self: false };
         if !rights.allow(Permission::MembersUpdate)

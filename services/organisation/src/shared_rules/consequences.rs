@@ -26,6 +26,7 @@
 //! `UNAVAILABLE`, or its event or timer runs again.
 //!
 //! - A change of an account and the reconciler of groups lock the person before their invitations.
+//! - The reconciler locks a leaver's lapsed memberships before their memberships.
 //! - A deactivation, and the start or end of several memberships, settle requests before all locks of 7 and 8.
 //! - An acceptance, an approval, a restored or moved membership and a new request lock a membership before the person.
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
@@ -109,7 +110,7 @@ pub(crate) enum Cause<'a> {
     TakeOver,
     /// A membership reaches its start.
     Start,
-    /// A caller withdraws a person's access to this application, with these roles. They may have had none.
+    /// A caller withdraws a person's access to this application, with the roles that they held or awaited there.
     Withdrawal(MemberKey, Uuid, &'a Roles),
     /// A caller suspends a member.
     Suspension,
@@ -239,10 +240,10 @@ async fn derive(
             }
         }
         Cause::Withdrawal(member, application, roles) => {
-            let loss = Loss::Application(*application, roles);
-            let has_trimmed = waiting::take(change, *member, &loss).await?;
+            waiting::take(change, *member, &Loss::Application(*application, roles)).await?;
             report(change, difference, cause).await?;
-            if has_trimmed && members.is_empty() {
+            // Roles that only waited need a record too, so that a replay after a restore takes them again.
+            if members.is_empty() && !roles.is_empty() {
                 let effect = Effect::AccessWithdrawn(*application);
                 change.record(reports::record(*member, &effect, cause)).await?;
             }
@@ -297,7 +298,7 @@ async fn take_lost_roles(change: &Change<'_>, difference: &Difference) -> Result
     for (member, effect) in &difference.0 {
         let loss = match effect {
             Effect::Updated { before, roles } => {
-                Loss::between(change, member.1, before, roles).await?
+                Loss::between(change, *member, before, roles).await?
             }
             Effect::AccessGranted { lost, is_demotion: true, .. } => {
                 Some(Loss::ApplicationRoles(lost))

@@ -146,7 +146,8 @@ async fn privileged_invitations_are_taken_over_only_if_ticked() {
     let scene = Scene::set().await;
     let Scene { platform, owner, trust, hill, .. } = &scene;
     let head = platform.member(owner, trust, "head@example.com", "admin").await;
-    let own = head.invite(hill, "head@example.com", "admin").await;
+    // The demotion would revoke an invitation of theirs to a higher role.
+    let own = head.invite(hill, "head@example.com", "user").await;
     let private = head.invite(hill, "private@example.com", "admin").await;
     let deputy = head.invite(hill, "deputy@example.com", "admin").await;
     let bursar = head.invite(hill, "bursar@example.com", "approver").await;

@@ -16,7 +16,8 @@ use tonic::Status;
 
 use super::Confirmation;
 use crate::form_messages::{
-    CONFIRMED_ROLE, DECISION, EXISTING_INVITATION, INVITED_ADDRESS, MEMBER, OFFER, beside,
+    CHANGED_INVITATION, CONFIRMED_ROLE, DECISION, EXISTING_INVITATION, INVITED_ADDRESS, MEMBER,
+    OFFER, beside,
 };
 
 #[derive(Clone, Copy)]
@@ -73,7 +74,8 @@ impl RoleAction {
     pub(super) fn form_messages(self) -> Vec<Row> {
         let rows: &[&[Row]] = match self {
             Self::Grant | Self::Propose | Self::Resume => &[CONFIRMED_ROLE, MEMBER],
-            Self::Invite | Self::Offer | Self::Resend => {
+            Self::Offer => &[CONFIRMED_ROLE, CHANGED_INVITATION, OFFER, EXISTING_INVITATION],
+            Self::Invite | Self::Resend => {
                 &[CONFIRMED_ROLE, INVITED_ADDRESS, OFFER, EXISTING_INVITATION]
             }
             Self::Approve => &[CONFIRMED_ROLE, DECISION],

@@ -15,11 +15,11 @@ use crate::{
     },
     entity::{application, role},
     error::Error,
-    foundation::{
-        call::Call,
-        grants::{Holding, MemberKey},
+    foundation::{call::Call, grants::Holding},
+    shared_rules::{
+        consequences::waiting::{self, Right, Scope},
+        credential_approval,
     },
-    shared_rules::{consequences::waiting, credential_approval},
 };
 
 /// Internal: credentials in one check, which is a page of their list.
@@ -70,8 +70,8 @@ pub(crate) async fn check(
         }
         ApiCredentialAction::Rotate => {
             check.require_owner()?;
-            for (member, holding) in check.holdings(&credentials, None).await? {
-                check.require_to_regrant(member, &holding).await?;
+            for right in check.holdings(&credentials, None).await? {
+                check.require_to_regrant(&right).await?;
             }
         }
         ApiCredentialAction::Delete => check.require_owner()?,
@@ -127,23 +127,20 @@ impl CredentialCheck<'_> {
     }
 
     /// Requires that the caller could grant all of a holding, because a new secret gives them its use.
-    async fn require_to_regrant(
-        &self,
-        (subject, organisation): MemberKey,
-        holding: &Holding,
-    ) -> Result<(), Error> {
+    async fn require_to_regrant(&self, right: &Right) -> Result<(), Error> {
+        let (subject, organisation) = right.member;
         let database = self.service.database.read();
         let rights = self.service.rights(self.call, database, organisation).await?;
         // Neither state may keep an owner from replacing a stolen secret.
         let rights = Rights { archived: false, suspended: false, ..rights };
-        self.call.grantor(&rights, subject).require(holding)?;
+        self.call.grantor(&rights, subject).require(&right.holding)?;
         credential_approval::require(database, &rights, organisation).await
     }
 
     async fn rotatable(&self, mut credentials: Vec<Uuid>) -> Result<Vec<String>, Error> {
-        for (member, holding) in self.holdings(&credentials, Some(MAX_LISTED_MEMBERSHIPS)).await? {
-            if !is_allowed(self.require_to_regrant(member, &holding).await)? {
-                credentials.retain(|id| *id != member.0);
+        for right in self.holdings(&credentials, Some(MAX_LISTED_MEMBERSHIPS)).await? {
+            if !is_allowed(self.require_to_regrant(&right).await)? {
+                credentials.retain(|id| *id != right.member.0);
             }
         }
         Ok(credentials.iter().map(Uuid::to_string).collect())
@@ -154,10 +151,10 @@ impl CredentialCheck<'_> {
         &self,
         credentials: &[Uuid],
         limit: Option<u64>,
-    ) -> Result<Vec<(MemberKey, Holding)>, DbErr> {
+    ) -> Result<Vec<Right>, DbErr> {
         let database = self.service.database.read();
         let now = self.service.clock.now();
-        waiting::read_with_held(database, credentials, self.organisation, limit, now).await
+        waiting::read(database, Scope::Below(credentials, self.organisation), limit, now).await
     }
 }
 

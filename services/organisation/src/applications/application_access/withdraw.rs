@@ -4,7 +4,7 @@ use kernel::{Fields, parse_id};
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::{application, application_access},
+    entity::{application, application_access, onboarding},
     error::Error,
     foundation::{call::Call, grants::Member},
     members::memberships::departure,
@@ -17,7 +17,7 @@ use crate::{
 ///
 /// This also works if the organisation was moved and can no longer use the application.
 ///
-/// Needs `applications.grant` at the organisation of the membership. Event:
+/// Needs `applications.grant` at the organisation, and `invitations.revoke` for a person who is only invited. Event:
 /// `organisation.application_access.withdrawn.v1`.
 pub(crate) async fn withdraw(
     service: &Organisations,
@@ -45,11 +45,16 @@ pub(crate) async fn withdraw(
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
     call.require_no_other_application(Some(application))?;
-    settlement::lock_offered_below(&change, subject, organisation).await?;
+    let offered = settlement::lock_offered_below(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
     let access = member.as_ref().and_then(|it| it.holding().access.get(&application));
     if !application_access::etag_matches(&etag, access.map(|access| &access.roles)) {
         return Err(Error::EtagMismatch);
+    }
+    // The invitation is all that an invitee has, so its end needs the right of a revocation.
+    for offer in offered.for_application(application).filter(|_| member.is_none()) {
+        rights.require(Permission::InvitationsRevoke)?;
+        onboarding::note_revocation(&change, offer, call.subject).await?;
     }
     let key = (subject, organisation);
     let mut had_access =

@@ -45,6 +45,11 @@ impl Entry {
         self.kept.get(&application).map_or(!self.has_ended, |keys| keys.contains(key))
     }
 
+    /// Returns true if all access to an application was withdrawn.
+    pub(super) fn has_withdrawn(&self, application: Uuid) -> bool {
+        self.kept.get(&Some(application)).is_some_and(BTreeSet::is_empty)
+    }
+
     /// Returns true if the membership has ended, and no new one has begun.
     pub(super) fn is_removed(&self) -> bool {
         self.has_ended && self.kept.get(&None).is_none_or(BTreeSet::is_empty)

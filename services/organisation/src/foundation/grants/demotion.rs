@@ -7,7 +7,7 @@ use kernel::{Time, Uuid};
 use super::Holding;
 use crate::domain::{
     rights::Rights,
-    role::{Role, Roles},
+    role::{BuiltIn, Role, Roles},
 };
 
 /// Returns true if a change adds only roles that allow no more than the member's direct roles.
@@ -36,13 +36,17 @@ pub(super) fn adds_only_lesser_roles(
         && !after.renews(before, now)
 }
 
-/// Returns true if a change takes a role in an application away, and adds no greater one.
+/// Returns true if a change takes a role in an application away, and leaves no greater direct one.
 pub(super) fn is_in(application: Uuid, before: &Holding, after: &Holding) -> bool {
-    let added = after.without(before).access.remove(&application);
-    let added = added.map(|access| access.roles).unwrap_or_default();
+    let kept = after.access.get(&application).into_iter().flat_map(|access| access.roles.iter());
+    let kept = Vec::from_iter(kept.filter(|role| !after.from_groups.contains(&role.id)));
     before.without(after).access.get(&application).is_some_and(|lost| {
-        let is_replaced =
-            |old: &Role| added.iter().any(|new| is_lesser(old, new, old.id == lost.default_role));
+        let is_replaced = |old: &Role| {
+            // An application may go by the key of a role without permissions. Only a default `user` is known to be low.
+            let is_least = old.id == lost.default_role && old.key == BuiltIn::User.key();
+            (is_least || !old.application_permissions.is_empty())
+                && kept.iter().any(|new| is_lesser(old, new, is_least))
+        };
         !lost.roles.iter().all(is_replaced)
     })
 }

@@ -32,7 +32,7 @@ pub(crate) enum Effect {
         application: Uuid,
         roles: Roles,
         lost: Roles,
-        /// True if they have lost a role, and no greater one takes its place.
+        /// True if they have lost a role, and have no greater one.
         is_demotion: bool,
     },
     AccessWithdrawn(Uuid),

@@ -185,14 +185,11 @@ impl World {
     async fn create_root(&mut self, name: &str, shared: &str) {
         let (owner, root) = self.fixture.root(name).await;
         self.join(&format!("{name}-owner"), &owner, name, &root);
-        policy(&self.fixture, &root, |it| it.life_hours = 1).await;
         definitions::create_helper(&owner, &root).await;
         let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
         let created = owner.applications().create_application(request).await.unwrap();
         let application = created.into_inner().application.unwrap().id;
         if name == "north" {
-            let deputy = self.fixture.member("deputy@example.com", &root, &["admin"]).await;
-            self.join("deputy", &deputy, name, &root);
             self.create_credential(&owner, name, &root).await;
         }
         inheritance::add_chief(&owner, &application).await;
@@ -219,6 +216,10 @@ impl World {
                 }
             }
         }
+        if name == "north" {
+            self.invite_by_deputy(&root, &application).await;
+        }
+        policy(&self.fixture, &root, |it| it.life_hours = 1).await;
         self.start_reviews(&owner, &root, &application).await;
     }
 

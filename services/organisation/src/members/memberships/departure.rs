@@ -24,7 +24,10 @@ use crate::{
         change::Change,
         grants::{Holding, Member, MemberKey, last_owner::require_other_owner, withdrawal},
     },
-    shared_rules::consequences::{self, Cause, endings},
+    shared_rules::consequences::{
+        self, Cause, endings,
+        waiting::{self, Scope},
+    },
 };
 
 /// Removes a member from one organisation. Returns false if the subject is not a member of it.
@@ -76,7 +79,8 @@ pub(crate) async fn suspend(
     Ok(())
 }
 
-/// Withdraws a person's access to an application, and all that would bring it back. Returns false if they had none.
+/// Withdraws a person's access to an application, and all that would bring it back. Returns false if they had
+/// none, and none waited for them.
 ///
 /// The caller has locked their open invitations, and their membership if they have one.
 pub(crate) async fn withdraw_access(
@@ -85,8 +89,14 @@ pub(crate) async fn withdraw_access(
     member: Option<&Member>,
     application: Uuid,
 ) -> Result<bool, Error> {
-    let access = member.and_then(|member| member.holding().access.get(&application));
-    let roles = access.map(|access| access.roles.clone()).unwrap_or_default();
+    let mut holding = member.map(|member| member.holding().clone()).unwrap_or_default();
+    if member.is_none() {
+        let scope = Scope::At((subject, organisation));
+        for right in waiting::read(change, scope, None, change.now).await? {
+            holding = holding.plus(&right.holding);
+        }
+    }
+    let roles = holding.access.remove(&application).map(|access| access.roles).unwrap_or_default();
     if member.is_some_and(|member| member.bound_roles().iter().any(|id| roles.contains(*id))) {
         return Err(Denied::FromGroup.into());
     }
@@ -95,13 +105,12 @@ pub(crate) async fn withdraw_access(
         .and(Access::OrganisationId.eq(organisation))
         .and(Access::ApplicationId.eq(application));
     let difference = withdrawal::delete_access(change, held).await?;
-    let had_access = !difference.0.is_empty();
-    if had_access {
+    if !difference.0.is_empty() {
         group_queue::add_if_provisioned(change, subject, change.now).await?;
     }
     let cause = Cause::Withdrawal((subject, organisation), application, &roles);
     consequences::apply(change, difference, cause).await?;
-    Ok(had_access)
+    Ok(!roles.is_empty())
 }
 
 /// Returns all that undoing the removal needs.

@@ -6,21 +6,28 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelud
 use super::{departure::end, parse_own_or_other_key};
 use crate::{
     Organisations,
-    domain::{permission::Permission, rights::Denied},
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+    },
     entity::{
         ancestor,
         membership::{self, Column},
-        organisation, reach,
+        onboarding, organisation, reach,
     },
     error::Error,
-    foundation::{call::Call, change::Change},
-    shared_rules::consequences::{endings, settlement},
+    foundation::{call::Call, change::Change, grants::MemberKey},
+    shared_rules::consequences::{
+        endings,
+        settlement::{self, Offered},
+        waiting::{self, Place, Scope},
+    },
 };
 
 /// Memberships in sub-organisations that one removal lists or ends.
 const MAX_MEMBERSHIPS_BELOW: usize = 100;
 
-/// Removes a member from an organisation. If there is no such membership, it succeeds without a change.
+/// Removes a member from an organisation. Without such a membership, it ends only what would give one.
 ///
 /// The member loses their roles and their access to applications there. Their pending invitations and access
 /// requests at the organisation and below it end, too. The account stays. For a day, a removal by
@@ -58,7 +65,7 @@ pub(crate) async fn remove(
     below.truncate(MAX_MEMBERSHIPS_BELOW);
 
     let ending = if recursive { below.as_slice() } else { &[] };
-    lock(&change, subject, organisation, ending).await?;
+    let offered = lock(&change, subject, organisation, ending).await?;
     let was_no_member = !end(call, &change, &rights, subject, organisation, None).await?;
     let mut names = organisation::names(&change, &below).await?;
     let mut memberships_below = Vec::new();
@@ -82,7 +89,11 @@ pub(crate) async fn remove(
         memberships_below.push(entry);
     }
     // An invitation to another organisation below would bring the leaver back.
-    if was_no_member && memberships_below.iter().any(|it| it.is_removed) {
+    if was_no_member
+        && (memberships_below.iter().any(|it| it.is_removed)
+            || !is_leaving
+                && ends_awaited(call, &change, &rights, (subject, organisation), &offered).await?)
+    {
         endings::end_pending_below(&change, (subject, organisation)).await?;
     }
     let other_organisations = match call.acts_only_in.is_some() {
@@ -96,6 +107,27 @@ pub(crate) async fn remove(
         was_no_member,
     };
     change.commit(answer).await
+}
+
+/// Returns true if something waits for a person who is no member, and the caller may end it.
+async fn ends_awaited(
+    call: &Call,
+    change: &Change<'_>,
+    rights: &Rights,
+    member: MemberKey,
+    offered: &Offered,
+) -> Result<bool, DbErr> {
+    if let Some(offer) = offered.pending(change.now) {
+        if !rights.allow(Permission::InvitationsRevoke)
+            || call.require_no_other_application(offer.application_id).is_err()
+        {
+            return Ok(false);
+        }
+        onboarding::note_revocation(change, offer, call.subject).await?;
+    }
+    // A removal waits after each successful call, whose repetition must change nothing.
+    let awaited = waiting::read(change, Scope::At(member), Some(1), change.now).await?;
+    Ok(awaited.iter().any(|right| right.place != Place::Removal))
 }
 
 /// Returns a subject's organisations in the same root but outside a subtree, if the caller may see their members.
@@ -151,12 +183,12 @@ async fn lock(
     subject: Uuid,
     organisation: Uuid,
     below: &[Uuid],
-) -> Result<(), DbErr> {
+) -> Result<Offered, DbErr> {
     // Below the platform, each root has its own roles.
     for place in below.iter().filter(|_| organisation == organisation::PLATFORM) {
         organisation::lock_roles(change, *place, false).await?;
     }
-    settlement::lock_offered_below(change, subject, organisation).await?;
+    let offered = settlement::lock_offered_below(change, subject, organisation).await?;
     if !below.is_empty() {
         let mut places = [below, &[organisation]].concat();
         places.sort_unstable();
@@ -164,7 +196,7 @@ async fn lock(
             membership::lock_membership(change, subject, place).await?;
         }
     }
-    Ok(())
+    Ok(offered)
 }
 
 /// Returns the reason of a refusal. Any other error ends the call.

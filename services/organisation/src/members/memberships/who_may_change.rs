@@ -51,8 +51,13 @@ impl Rules<'_> {
     }
 
     /// Returns true if these roles need an approval, in an organisation that requires approvals.
+    ///
+    /// In a suspended root, where nobody can approve, that is any new role but `user`.
     pub fn needs_approval(&self, after: &Roles) -> bool {
-        self.raises(after) && !self.member.row().is_service_account
+        let is_new =
+            |role: &Role| !self.roles().contains(role.id) && role.key != BuiltIn::User.key();
+        (self.raises(after) || self.rights.suspended && after.iter().any(is_new))
+            && !self.member.row().is_service_account
     }
 
     /// Checks that the caller may suspend the member.

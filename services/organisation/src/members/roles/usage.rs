@@ -75,7 +75,8 @@ pub(crate) async fn replace(
     old: &role::Model,
     new: &Role,
 ) -> Result<Vec<access_request::Model>, DbErr> {
-    let (tx, now) = (&**change, change.now);
+    let tx = &**change;
+    let now = change.now;
     let root = old.owner_id;
     let has_default = organisation::Column::Id
         .in_subquery(ancestor::subtree(root))
@@ -128,7 +129,8 @@ pub(crate) async fn replace_in_application(
     new: &Role,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
-    let (tx, now) = (&**change, change.now);
+    let tx = &**change;
+    let now = change.now;
     // The deletion of the role calls the application.
     let changed = Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
         .set(application::Column::DefaultRoleId, new.id)

@@ -54,9 +54,6 @@ pub(crate) async fn reopen(
         // Its approval makes a member, so it would undo a later removal or suspension.
         return Err(Error::NothingToUndo);
     }
-    if facts::is_overruled(&change, id).await? {
-        return Err(Error::NothingToUndo);
-    }
     let pending = access_request::pending_of(&change, found.requester_id, found.organisation_id);
     if let Some(same) = pending.await?.iter().find(|it| it.target == found.target) {
         return Err(Error::AccessRequestPending { id: same.id });
@@ -85,6 +82,10 @@ pub(crate) async fn reopen(
         // Another call has reopened it, or the requester has just asked again.
         _ => return Err(Error::NothingToUndo),
     }
+    // The update has waited for a call that takes the requested right away.
+    if is_overruled(&change, &reopened).await? {
+        return Err(Error::NothingToUndo);
+    }
 
     lifecycle::announce(&change, api::events::ACCESS_REQUEST_REOPENED, &reopened).await?;
     change.record(lifecycle::record_of(&reopened)).await?;
@@ -95,4 +96,16 @@ pub(crate) async fn reopen(
     lifecycle::publish_mails(&change, &reopened, &others, AccessRequestMail::Asked).await?;
     let access_request = Some(reload(&change, &reopened).await?);
     change.commit(ReopenAccessRequestResponse { access_request }).await
+}
+
+/// Returns true if a requested right was taken away since. Release 0.5.0 notes only the withdrawal itself.
+async fn is_overruled(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
+    let Model { id, requester_id, organisation_id, .. } = *found;
+    if let Some(application) = requests::application_of(connection, found).await?
+        && facts::has_withdrawn_access(connection, requester_id, organisation_id, application, id)
+            .await?
+    {
+        return Ok(true);
+    }
+    facts::is_overruled(connection, id).await
 }

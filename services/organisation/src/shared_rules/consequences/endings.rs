@@ -45,7 +45,7 @@ pub(crate) async fn end(
 
 /// Ends all that waits for a person at an organisation and below it.
 pub(crate) async fn end_pending_below(change: &Change<'_>, member: MemberKey) -> Result<(), DbErr> {
-    waiting::take(change, member, &Loss::Membership).await.map(drop)
+    waiting::take(change, member, &Loss::Membership).await
 }
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.

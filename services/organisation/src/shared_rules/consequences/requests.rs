@@ -98,7 +98,7 @@ pub(super) fn is_below((requester, organisation): MemberKey) -> Expr {
 }
 
 /// Returns the application of a request, or that of its invitation.
-pub(super) async fn application_of(
+pub(crate) async fn application_of(
     connection: &db::Connection,
     request: &Model,
 ) -> Result<Option<Uuid>, DbErr> {

@@ -255,6 +255,11 @@ impl Offered {
         self.0.iter().find(|it| it.state_at(now) == State::Pending)
     }
 
+    /// Returns those that offer an application.
+    pub(crate) fn for_application(&self, id: Uuid) -> impl Iterator<Item = &Model> {
+        self.0.iter().filter(move |offer| offer.application_id == Some(id))
+    }
+
     /// Leaves out an invitation that the transaction has settled.
     pub(crate) fn without(mut self, id: Uuid) -> Self {
         self.0.retain(|it| it.id != id);

@@ -293,6 +293,7 @@ async fn a_suspended_root_demotes_and_never_promotes_or_prolongs(test_infra: Tes
     policy(fixture, north, |row| row.approval_required = true).await;
     assert_eq!(grant(&[]).await, "OK");
     assert_eq!(grant(&["guest"]).await, SUSPENDED);
+    policy(fixture, north, |row| row.approval_required = false).await;
 
     let tomorrow = api::timestamp(fixture.now() + std::time::Duration::from_hours(24));
     for (role, expires_at, expected) in

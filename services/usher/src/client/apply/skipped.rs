@@ -5,15 +5,16 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::{ErrorReason, Organisation, UpdateOrganisationRequest};
+use prost_reflect::{DynamicMessage, Value};
 use prost_types::FieldMask;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 use usher_client::Reason;
 
 use super::{
-    file::{Entry, File, Given},
+    file::{Entry, File, Given, Setting},
     kind::Kind,
-    message::text,
+    message::{get, text},
     remote::{Remote, has_reason},
 };
 use crate::client::plain;
@@ -56,7 +57,7 @@ impl Remote {
         Ok(skipped)
     }
 
-    /// Returns true if something in an organisation is missing, or has other rights than in the file.
+    /// Returns true if something in an organisation is missing, or lacks a right that the file gives.
     async fn needs_grant(&mut self, file: &File, organisation: &Entry) -> anyhow::Result<bool> {
         let mut inside = BTreeMap::from([(organisation.name.clone(), String::new())]);
         self.skip_dependants(file, &mut inside);
@@ -65,7 +66,10 @@ impl Remote {
                 Kind::Booking | Kind::GroupMapping => false,
                 Kind::Role | Kind::ApplicationRole | Kind::Membership | Kind::Access => {
                     match self.read(entry).await? {
-                        Some(current) => !self.compare(entry, &current).await?.is_empty(),
+                        Some(current) => {
+                            let differing = self.compare(entry, &current).await?;
+                            differing.iter().any(|setting| adds(setting, &current))
+                        }
                         None => true,
                     }
                 }
@@ -189,5 +193,18 @@ impl Remote {
         }
         let membership = entry.name.rsplitn(3, '.').nth(2).filter(|_| entry.kind == Kind::Access);
         needed.into_iter().map(|it| it.name.as_str()).chain(membership).collect()
+    }
+}
+
+/// Returns true if a setting that differs turns something on, or adds to a list.
+fn adds(setting: &Setting, current: &DynamicMessage) -> bool {
+    let old = get(current, &setting.path).and_then(|(_, old)| old);
+    match &setting.given {
+        Given::Value(Value::Bool(is_on)) => *is_on,
+        Given::Value(Value::List(wanted)) => {
+            let held = old.as_ref().and_then(Value::as_list).unwrap_or_default();
+            wanted.iter().any(|item| !held.contains(item))
+        }
+        _ => false,
     }
 }

@@ -172,10 +172,10 @@ async fn a_suspended_root_that_lacks_something_stops_no_run() {
     let ids = pipeline.ids().await;
     let acme = format!("/api/organisations/{}", ids["organisations.acme"]);
     owner.post(&format!("{acme}/suspend"), &json!({})).await.expect(200);
-    let file = file.replace("\"Wiki\"", "\"Handbook\"");
+    let file = file.replace("\"Wiki\"", "\"Handbook\"").replace("[\"orders.read\"]", "[]");
     pipeline.write(&file);
     let plan = pipeline.expect(0, &["--keep-going"]).await;
-    assert!(plan.contains("1 to change") && !plan.contains("skipped"), "{plan}");
+    assert!(plan.contains("2 to change") && !plan.contains("skipped"), "{plan}");
 
     owner.delete(&format!("{acme}/members/{}", ids["service_accounts.billing"])).await.expect(204);
     pipeline.write(&format!("{file}[organisations.other]\ndisplay_name = 'Other'"));

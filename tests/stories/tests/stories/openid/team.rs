@@ -192,3 +192,21 @@ async fn a_confirmed_role_revives_nothing_else_of_an_orphan() {
     let refused = owner.patch(&path, &json!({ "roles": ["user"] })).await.expect(409);
     assert!(refused.to_string().contains("PRIVILEGED_ORPHAN"), "{refused}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_administrator_of_a_suspended_root_closes_its_application() {
+    let scene = Scene::set().await;
+    let (wiki, _) = sign_in(&scene).await;
+    let Scene { owner, trust, .. } = &scene;
+    let application = format!("/api/applications/{}", wiki.id);
+    owner.patch(&application, &json!({ "open": true })).await.expect(200);
+    owner.post(&format!("/api/organisations/{trust}/suspend"), &json!({})).await.expect(200);
+
+    let page = format!("/organisations/{trust}/applications/{}/settings", wiki.id);
+    for (action, field) in [("close", "open"), ("unshare", "for_organisations_below")] {
+        assert!(scene.open(&page).await.body.contains(&format!("value=\"{action}\"")));
+        let request = scene.http.post(owner.url(&page)).form(&[("action", action)]);
+        assert_eq!(send(request.header("cookie", &scene.cookie)).await.status, 303);
+        assert_eq!(owner.get(&application).await.expect(200)[field], false);
+    }
+}

@@ -23,7 +23,7 @@ use gateway_web::{
 use kernel::Permission;
 use service::Auth;
 
-use self::request::update;
+use self::request::{turn_off, update};
 use super::{
     ApplicationForm, ApplicationTabs,
     apis::{self, ApiChoice},
@@ -318,6 +318,10 @@ pub(super) async fn change(
                     .remove_application(RemoveApplicationRequest { id: id.clone(), request_id })
                     .await?;
                 format!("/organisations/{organisation}/applications?saved=application-removed")
+            }
+            action @ ("close" | "unshare") => {
+                service.update_application(turn_off(id, action)).await?;
+                format!("/organisations/{organisation}/applications/{id}/settings?saved=1")
             }
             _ => {
                 let request = GetApplicationRequest { id: id.clone() };

@@ -114,7 +114,7 @@ async fn a_recovery_address_at_work_counts_while_the_record_has_it(test_infra: T
         assert_eq!(scene.patch(&ann, json!({"emails": emails})).await, 200);
         scene.store(&ann, Column::RecoveryEmail, Expr::value(recovery)).await;
         let (subject_id, link_token) = scene.link(&ann, Purpose::Password).await;
-        scene.execute(&format!("UPDATE tickets SET address = '{recovery}'")).await;
+        scene.execute(&format!("UPDATE challenges SET address = '{recovery}'")).await;
 
         let mail = GetAccountMailRequest { mail: AccountMail::PasswordReset.into(), subject_id };
         let mail = fixture.account("accounts.mail").users().get_account_mail(mail).await.unwrap();

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     domain::permission::Permission,
-    invitations::tests::update,
+    invitations::tests::{invite_with, update},
     testing::{Account, reason},
 };
 
@@ -47,8 +47,19 @@ pub(super) async fn call(by: &Account, step: &Step) -> String {
 }
 
 impl World {
-    /// (k) An invitation to its inviter passes to nobody. One whose inviter may no longer invite passes only to
-    /// somebody who resends it, or names all that is unusual about it.
+    /// Adds an administrator of the root, whose invitation outlasts many steps and offers more than a page shows.
+    pub(super) async fn invite_by_deputy(&mut self, root: &str, application: &str) {
+        let deputy = self.fixture.member("deputy@example.com", root, &["admin"]).await;
+        self.join("deputy", &deputy, "north", root);
+        let as_chief = |offer: &mut Invitation| {
+            application.clone_into(&mut offer.application_id);
+            offer.application_roles = vec!["chief".to_owned()];
+        };
+        invite_with(&deputy, root, "north-a-user@example.com", as_chief).await.unwrap();
+    }
+
+    /// (k) An invitation to its inviter passes to nobody. An orphan passes on only by a resend, or by a call that
+    /// names all its privileged parts.
     pub(super) fn adopters_chose_what_they_revived(
         &self,
         step: &Step,

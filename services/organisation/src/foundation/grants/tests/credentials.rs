@@ -58,7 +58,7 @@ impl World {
         self.credential = (credential.id, root.parse().unwrap());
     }
 
-    /// (l) The credential is no owner. Whoever gets its secret could grant all that it has, or that an undo returns.
+    /// (l) The credential is no owner. A rotation needs the right to grant its roles, also those of a removal.
     pub(super) fn no_secret_gave_too_much(&self, step: &Step, now: &Snapshot) -> Outcome {
         let (credential, root) = self.credential;
         let mut holdings = Vec::new();

@@ -117,9 +117,13 @@ impl Ledger {
         let held =
             after.memberships.get(&key).filter(|held| !held.is_suspended || earlier.is_suspended);
         let kept = held.map(|held| held.roles.clone()).unwrap_or_default();
-        let is_promotion = (&kept - &earlier.roles).iter().any(|id| after.roles[id].key == "chief");
+        let kept_roles = Vec::from_iter(kept.iter().map(|id| &after.roles[id]));
+        let is_chief_of =
+            |id| kept_roles.iter().any(|role| role.owner_id == id && role.key == "chief");
         let mut application_roles = &earlier.roles - &kept;
-        application_roles.retain(|id| before.roles[id].is_application_role && !is_promotion);
+        application_roles.retain(|id| {
+            before.roles[id].is_application_role && !is_chief_of(before.roles[id].owner_id)
+        });
         let permissions = permissions(before, &earlier.roles).without(permissions(after, &kept));
         if permissions.bits() != 0 || !application_roles.is_empty() {
             let places = before.organisations.keys().copied();
@@ -163,7 +167,9 @@ impl World {
             let kinds: &[_] = match offer.state_at(before.now) {
                 State::Pending if offer.invitee_id == subject => &[Kind::Accept],
                 State::Expired if offer.invitee_id == subject => &[Kind::Renew, Kind::Accept],
-                State::Pending if offer.inviter_id == subject => &[Kind::Edit, Kind::TakeOver],
+                State::Pending if offer.inviter_id == subject => {
+                    &[Kind::Edit, Kind::Edit, Kind::TakeOver]
+                }
                 _ => &[],
             };
             kinds.iter().for_each(|kind| plan(*kind, target));

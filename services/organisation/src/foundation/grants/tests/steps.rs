@@ -74,7 +74,7 @@ const WEIGHTS: [(Kind, usize); 36] = [
     (Kind::Edit, 2),
     (Kind::TakeOver, 1),
     (Kind::Reissue, 2),
-    (Kind::Renew, 5),
+    (Kind::Renew, 7),
     (Kind::Accept, 4),
     (Kind::Request, 5),
     (Kind::Approve, 5),
@@ -203,6 +203,11 @@ impl World {
         }
         step.actor = match kind {
             Kind::Accept | Kind::Request => self.mostly(&accounts, |id| id == step.subject),
+            // The keeper must be refused, and the owner gets furthest with all else.
+            _ if planned.is_some() => {
+                let name = if kind == Kind::Rotate { "keeper" } else { "north-owner" };
+                *accounts.iter().find(|id| self.accounts[id].0 == name).unwrap()
+            }
             _ => self.mostly(&accounts, |id| now.has(id, step.at, kind.permission())),
         };
         if kind.is_of_directory() && planned.is_none() {
@@ -221,7 +226,9 @@ impl World {
                     invitation::State::Expired => matches!(kind, Kind::Reissue | Kind::Renew),
                     _ => false,
                 });
-                fitting.map(|it| (it.id, it.invitee_id, it.organisation_id)).collect()
+                // Later decisions have superseded most older links.
+                let newest = fitting.rev().take(if kind == Kind::Renew { 2 } else { usize::MAX });
+                newest.map(|it| (it.id, it.invitee_id, it.organisation_id)).collect()
             }
             // Most invitations offer more to those who have something to lose.
             Kind::Invite => match self.dice.roll(3) {
@@ -459,7 +466,7 @@ impl World {
                             it.application_roles = vec![step.application_role().to_owned()];
                         }
                     }
-                    if step.number % 19 < 3 {
+                    if step.number % 19 < 4 {
                         it.attributes.insert("grade".to_owned(), "9".to_owned());
                     }
                 };

@@ -66,8 +66,12 @@ impl Scene {
     }
 
     async fn set_roles(&self, who: &Account, roles: &[&str]) {
+        self.set_roles_at(who, &self.root, roles).await.unwrap();
+    }
+
+    async fn set_roles_at(&self, who: &Account, at: &str, roles: &[&str]) -> Result<(), Status> {
         let membership = Membership {
-            organisation_id: self.root.clone(),
+            organisation_id: at.to_owned(),
             user_id: who.id.to_string(),
             roles: texts(roles),
             ..Default::default()
@@ -77,7 +81,7 @@ impl Scene {
             update_mask: mask(&["roles"]),
             ..Default::default()
         };
-        self.owner.memberships().update_membership(request).await.unwrap();
+        self.owner.memberships().update_membership(request).await.map(drop)
     }
 
     async fn grant(&self, who: &Account, at: &str, roles: &[&str]) -> Result<(), Status> {
@@ -85,14 +89,18 @@ impl Scene {
         self.owner.applications().grant_application_access(request).await.map(drop)
     }
 
-    async fn withdraw(&self, user_id: &str, at: &str) {
+    async fn withdraw(&self, who: &Account, at: &str) {
+        self.withdraw_as(&self.owner, who, at).await.unwrap();
+    }
+
+    async fn withdraw_as(&self, by: &Account, who: &Account, at: &str) -> Result<(), Status> {
         let request = WithdrawApplicationAccessRequest {
             application_id: self.payroll.clone(),
             organisation_id: at.to_owned(),
-            user_id: user_id.to_owned(),
+            user_id: who.id.to_string(),
             ..Default::default()
         };
-        self.owner.applications().withdraw_application_access(request).await.unwrap();
+        by.applications().withdraw_application_access(request).await.map(drop)
     }
 
     /// Returns a member's roles in the application.
@@ -108,12 +116,16 @@ impl Scene {
     }
 
     async fn remove(&self, who: &Account, at: &str) -> Result<(), Status> {
+        self.remove_as(&self.owner, who, at).await
+    }
+
+    async fn remove_as(&self, by: &Account, who: &Account, at: &str) -> Result<(), Status> {
         let request = RemoveMembershipRequest {
             organisation_id: at.to_owned(),
             user_id: who.id.to_string(),
             ..Default::default()
         };
-        self.owner.memberships().remove_membership(request).await.map(drop)
+        by.memberships().remove_membership(request).await.map(drop)
     }
 
     async fn undo(&self, who: &Account, at: &str) -> Result<(), Status> {
@@ -137,6 +149,17 @@ impl Scene {
             ..Default::default()
         };
         by.applications().update_application(request).await.map(drop)
+    }
+
+    /// Adds the only role of the application that has a permission.
+    async fn create_clerk(&self) {
+        let request = CreateRoleRequest {
+            application_id: self.payroll.clone(),
+            key: "clerk".to_owned(),
+            permissions: texts(&["salaries.read"]),
+            ..Default::default()
+        };
+        self.owner.roles().create_role(request).await.unwrap();
     }
 
     async fn create_role(&self, key: &str, permissions: &[&str]) -> String {

@@ -82,3 +82,18 @@ pub(super) fn update(
         ..Default::default()
     }
 }
+
+/// Returns the request of a button that takes access away, which also works in a suspended root.
+pub(super) fn turn_off(id: &str, action: &str) -> UpdateApplicationRequest {
+    let field = if action == "close" { "open" } else { "for_organisations_below" };
+    UpdateApplicationRequest {
+        application: Some(Application {
+            id: id.to_owned(),
+            open: false,
+            for_organisations_below: Some(false),
+            ..Default::default()
+        }),
+        update_mask: Some(FieldMask { paths: vec![field.to_owned()] }),
+        ..Default::default()
+    }
+}

@@ -86,14 +86,9 @@ async fn a_credential_never_counts_as_an_owner(test_infra: TestInfra) {
 
 async fn a_suspension_lets_no_new_role_past_an_approval(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let Scene { fixture, owner, ada, root, payroll, .. } = &scene;
-    let request = CreateRoleRequest {
-        application_id: payroll.clone(),
-        key: "clerk".to_owned(),
-        permissions: vec!["salaries.read".to_owned()],
-        ..Default::default()
-    };
-    owner.roles().create_role(request).await.unwrap();
+    let Scene { fixture, ada, root, .. } = &scene;
+    scene.create_clerk().await;
+    scene.create_role("badge", &[]).await;
     scene.grant(ada, root, &["clerk"]).await.unwrap();
     policy(fixture, root, |row| row.approval_required = true).await;
     suspend(&fixture.platform_owner().await, root, "").await.unwrap();
@@ -101,7 +96,11 @@ async fn a_suspension_lets_no_new_role_past_an_approval(test_infra: TestInfra) {
     for roles in [&["clerk", "chief"][..], &["chief"]] {
         assert_eq!(reason(scene.grant(ada, root, roles).await), SUSPENDED);
     }
+    for roles in [&["admin", "badge"][..], &["badge"]] {
+        assert_eq!(reason(scene.set_roles_at(ada, root, roles).await), SUSPENDED);
+    }
     scene.grant(ada, root, &["user"]).await.unwrap();
+    scene.set_roles(ada, &["user"]).await;
 }
 
 async fn a_suspended_root_closes_its_application_and_changes_nothing_else(test_infra: TestInfra) {

@@ -1,4 +1,4 @@
-//! Whoever adopts a demoted inviter's invitation revives only what they saw and chose.
+//! An edit or a take-over revives only those privileged parts of an orphan that the caller has chosen.
 
 use api::organisation::v1::*;
 use sea_orm::ConnectionTrait as _;

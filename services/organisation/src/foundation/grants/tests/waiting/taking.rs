@@ -6,9 +6,10 @@ use testkit::TestInfra;
 
 use super::{Scene, texts};
 use crate::{
+    applications::bookings::tests::{book, cancel, create_limited},
     directory_groups::groups::tests::create_mapping,
     invitations::tests::{accept, policy, renew},
-    testing::{Account, reason},
+    testing::reason,
 };
 
 testkit::on_both_databases!(
@@ -19,6 +20,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_withdrawal_reaches_invitees_and_removed_members,
     a_withdrawal_outlasts_the_return_to_a_group,
+    #[long_on_postgres]
+    a_withdrawal_holds_during_a_cancelled_booking,
     a_withdrawal_wins_against_a_simultaneous_undo,
 );
 
@@ -49,15 +52,22 @@ async fn a_lost_application_role_is_no_longer_offered(test_infra: TestInfra) {
     let by_default = scene.offer(owner, school, &ada.email, "user", &[]).await;
     let named = scene.offer(owner, root, &ada.email, "approver", &["chief"]).await;
 
-    scene.grant(ada, root, &["chief"]).await.unwrap();
-    assert!(!scene.is_revoked(&by_default).await, "a promotion ends nothing");
-    scene.grant(ada, root, &["user", "viewer"]).await.unwrap();
-    assert!(scene.is_revoked(&named).await && !scene.is_revoked(&by_default).await);
+    for roles in [&["user", "chief"][..], &["chief"]] {
+        scene.grant(ada, root, roles).await.unwrap();
+        assert!(!scene.is_revoked(&by_default).await, "a promotion ends nothing");
+    }
+    let as_chief = Application { default_role: "chief".to_owned(), ..Default::default() };
+    scene.change_application(owner, as_chief, &["default_role"]).await.unwrap();
     scene.grant(ada, root, &["viewer"]).await.unwrap();
-    assert!(scene.is_revoked(&by_default).await);
+    assert!(scene.is_revoked(&named).await && scene.is_revoked(&by_default).await);
 
-    let below = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
-    scene.withdraw(&ada.id.to_string(), root).await;
+    let without_permissions = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
+    scene.create_clerk().await;
+    scene.grant(ada, root, &["clerk"]).await.unwrap();
+    assert!(scene.is_revoked(&without_permissions).await);
+
+    let below = scene.offer(owner, school, &ada.email, "user", &["clerk"]).await;
+    scene.withdraw(ada, root).await;
     assert!(scene.is_revoked(&below).await);
 }
 
@@ -97,13 +107,25 @@ async fn a_demotion_ends_requests_and_undos(test_infra: TestInfra) {
 async fn a_withdrawal_reaches_invitees_and_removed_members(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, ada, root, .. } = &scene;
-    let offer = scene.offer(owner, root, "bob@example.com", "user", &["chief"]).await;
-    scene.withdraw(&offer.invitee_id, root).await;
+    let bob = &fixture.person("bob@example.com");
+    scene
+        .create_role("clerk", &["organisations.read", "applications.grant", "members.remove"])
+        .await;
+    let clerk = &fixture.member("clerk@example.com", root, &["clerk"]).await;
+    let offer = scene.offer(owner, root, &bob.email, "user", &["chief"]).await;
+    assert_eq!(reason(scene.withdraw_as(clerk, bob, root).await), "PERMISSION_MISSING");
+    scene.withdraw(bob, root).await;
     assert!(scene.is_revoked(&offer).await);
+
+    let offer = scene.offer(owner, root, &bob.email, "user", &["chief"]).await;
+    for (by, ends) in [(clerk, false), (owner, true)] {
+        scene.remove_as(by, bob, root).await.unwrap();
+        assert_eq!(scene.is_revoked(&offer).await, ends);
+    }
 
     scene.grant(ada, root, &["chief"]).await.unwrap();
     scene.remove(ada, root).await.unwrap();
-    scene.withdraw(&ada.id.to_string(), root).await;
+    scene.withdraw(ada, root).await;
     assert_eq!(fixture.history("applications.withdraw_access", &ada.id.to_string()).await, 1);
     scene.undo(ada, root).await.unwrap();
     assert_eq!(scene.access(ada, root).await, [""; 0]);
@@ -124,28 +146,52 @@ async fn a_withdrawal_outlasts_the_return_to_a_group(test_infra: TestInfra) {
     };
     create_mapping(&fixture.operator(), mapping, false).await.unwrap();
     fixture.follow_groups().await;
-    scene.grant(ada, school, &["chief"]).await.unwrap();
-    let offer = scene.offer(owner, school, &ada.email, "admin", &["chief"]).await;
-
-    for (withdraws, expected) in [(false, &["chief"][..]), (true, &[])] {
+    for (meanwhile, expected) in [("nothing", &["chief"][..]), ("withdraw", &[]), ("remove", &[])] {
+        scene.grant(ada, school, &["chief"]).await.unwrap();
         fixture.regroup(directory, &group, &[], &[ada.id]).await;
-        assert!(!scene.is_revoked(&offer).await, "a loss that a group causes ends nothing");
-        if withdraws {
-            scene.withdraw(&ada.id.to_string(), school).await;
+        match meanwhile {
+            "withdraw" => scene.withdraw(ada, school).await,
+            "remove" => scene.remove(ada, school).await.unwrap(),
+            _ => {}
         }
         fixture.regroup(directory, &group, &[ada.id], &[]).await;
-        assert_eq!(scene.access(ada, school).await, expected);
+        assert_eq!(scene.access(ada, school).await, expected, "{meanwhile}");
     }
+
+    let offer = scene.offer(owner, school, &ada.email, "approver", &["viewer"]).await;
+    fixture.regroup(directory, &group, &[], &[ada.id]).await;
+    assert!(!scene.is_revoked(&offer).await, "a loss that a group causes ends nothing");
+    fixture.regroup(directory, &group, &[ada.id], &[]).await;
+    scene.set_roles_at(ada, school, &["admin", "approver"]).await.unwrap();
+    scene.set_roles_at(ada, school, &["approver"]).await.unwrap();
+    assert!(scene.is_revoked(&offer).await, "a group's role makes up for no direct one");
+}
+
+async fn a_withdrawal_holds_during_a_cancelled_booking(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let staff = &scene.fixture.platform_owner().await;
+    scene.payroll = create_limited(staff).await;
+    let Scene { ada, root, payroll, .. } = &scene;
+    book(staff, payroll, root).await.unwrap();
+    scene.grant(ada, root, &[]).await.unwrap();
+    scene.remove(ada, root).await.unwrap();
+    cancel(staff, payroll, root).await.unwrap();
+
+    scene.withdraw(ada, root).await;
+
+    book(staff, payroll, root).await.unwrap();
+    scene.undo(ada, root).await.unwrap();
+    assert_eq!(scene.access(ada, root).await, [""; 0]);
 }
 
 async fn a_withdrawal_wins_against_a_simultaneous_undo(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { ada, root, .. } = &scene;
-    let withdraw = async |who: &Account| scene.withdraw(&who.id.to_string(), root).await;
+
     for _ in 0..testkit::size(3, 20) {
         scene.grant(ada, root, &["chief"]).await.unwrap();
         scene.remove(ada, root).await.unwrap();
-        let (undone, ()) = tokio::join!(scene.undo(ada, root), withdraw(ada));
+        let (undone, ()) = tokio::join!(scene.undo(ada, root), scene.withdraw(ada, root));
         undone.unwrap();
         assert_eq!(scene.access(ada, root).await, [""; 0]);
     }

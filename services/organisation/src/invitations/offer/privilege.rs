@@ -1,4 +1,4 @@
-//! Whoever adopts an orphan revives only what they saw and chose, unless it is what any colleague would offer.
+//! The privileged parts of an orphan's offer. They work again only if the new inviter has chosen them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use crate::{
 
 /// Returns the invitations whose offer [is privileged](Holding::is_privileged), or has a default role that their own
 /// inviter has defined, edited or made the default. It costs one query for each inviter.
-pub(super) async fn find_privileged(
+pub(crate) async fn find_privileged(
     connection: &db::Connection,
     offers: &[(Model, Holding)],
 ) -> Result<BTreeSet<Uuid>, DbErr> {
