@@ -159,7 +159,12 @@ impl Truth {
             let is_named = account.records.contains(&provider)
                 || match self.can_compare(account, channel) {
                     true => !user.is_recreated,
-                    false => user.is_address_sent && account.shown.address == Some(user.address),
+                    // An address alone names an account only at a domain that the directory still lists.
+                    false => {
+                        user.is_address_sent
+                            && account.shown.address == Some(user.address)
+                            && self.directory_of(user.address) == Some(provider)
+                    }
                 };
             is_named
                 && !self.is_foreign(account, provider)

@@ -7,7 +7,7 @@ use super::outcome::Refusal;
 use crate::{
     domain::{
         account_matching::{Address, Doubt, Identifier, State},
-        identifiers::Identifiers,
+        identifiers::{self, Identifiers},
     },
     entity::{
         directory_binding::is_returning,
@@ -66,6 +66,12 @@ pub(super) fn of_existing(
     let own = Account::new(account.clone(), identifier, Address::Main, state);
     candidates.accounts.insert(0, own);
     candidates.decide(clock).err()
+}
+
+/// Returns true if two records have equal `externalId`s, or none.
+pub(super) fn has_same_external_id(one: &scim::User, other: &scim::User) -> bool {
+    let canonical = |record: &scim::User| record.external_id.as_deref().map(identifiers::canonical);
+    canonical(one) == canonical(other)
 }
 
 /// Returns the refusal of a new user whose `userName` is taken.

@@ -327,7 +327,7 @@ async fn write(
         let earlier = person.addresses();
         // The deactivation itself may bring a new address. Under another `externalId`, that is a successor's.
         let last = after.clone().with_original_name();
-        if last.external_id == person.external_id && last.addresses() != earlier {
+        if conflicts::has_same_external_id(&last, &person) && last.addresses() != earlier {
             let at_last = Candidates::of_record(tx, &directory, &domains, &last, false).await?;
             twins.extend(at_last.possible_leavers(if was_active { &[] } else { &earlier }));
         }

@@ -38,6 +38,8 @@ testkit::on_both_databases!(
     a_recovery_address_at_work_counts_while_the_record_has_it,
     a_deleted_leaver_gets_no_second_account_by_sso,
     #[long_on_postgres]
+    a_deactivation_reaches_a_new_address_whatever_the_case_of_the_id,
+    #[long_on_postgres]
     a_repeated_deactivation_reaches_only_a_new_address,
     a_doubt_outlives_its_undecided_conflict,
     one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed,
@@ -138,6 +140,15 @@ async fn a_deleted_leaver_gets_no_second_account_by_sso(test_infra: TestInfra) {
     assert_eq!(account_of(&scene, vouched(ALAN, STAFF.0)).await, None);
     assert_eq!(scene.create(user(NEW, ALAN)).await, bob);
     assert_eq!(account_of(&scene, vouched(ALAN, NEW)).await, Some(bob));
+}
+
+async fn a_deactivation_reaches_a_new_address_whatever_the_case_of_the_id(test_infra: TestInfra) {
+    const OBJECT_ID: &str = "0b0c6f0e-8d0a-4d0f-9a53-0e7c1c1f6a02";
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(BOB, &OBJECT_ID.to_uppercase())).await;
+    let change = json!({"userName": STAFF.0, "externalId": OBJECT_ID, "active": false});
+    assert_eq!(scene.patch(&ann, change).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
 }
 
 async fn a_repeated_deactivation_reaches_only_a_new_address(test_infra: TestInfra) {
