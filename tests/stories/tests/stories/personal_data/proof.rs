@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 27] = [
+const OPAQUE: [&str; 30] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -32,6 +32,8 @@ const OPAQUE: [&str; 27] = [
     "identity.scim_users.external_id_hash",
     "identity.scim_users.user_name_hash",
     "identity.sign_ins.application_name",
+    "identity.users.contested_email_hash",
+    "identity.users.doubted_email_hash",
     "identity.users.leaver_external_id_hash",
     "identity.users.locale",
     "identity.users.password_hash",
@@ -44,6 +46,7 @@ const OPAQUE: [&str; 27] = [
     "organisation.audit_records.actor_id",
     "organisation.audit_records.details",
     "organisation.audit_records.target_id",
+    "organisation.facts.kind",
     "organisation.facts.subject_id",
     "organisation.group_members.user_id",
     "organisation.invitation_import_rows.message",
@@ -91,6 +94,11 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     Box::pin(site.bounced_invitee()).await;
     let shop = site.scene.register(json!({ "open": true, "registration": "everybody" })).await;
     let registered = Box::pin(sign_up(&site.scene, &shop, "plantedregistered@example.com")).await;
+    // Only a confused provider fills these columns, and the story's one leaver cannot take those routes too.
+    let doubt = "UPDATE scim_users SET bound_external_id = 'PlantedBound';
+        UPDATE users SET doubted_email_hash = (SELECT email_hash FROM scim_users WHERE user_id = users.id),
+        contested_email_hash = (SELECT email_hash FROM scim_users WHERE user_id = users.id)";
+    site.execute("identity", doubt).await;
     faults.extend(lasting_faults(async || differences_to_declaration(&marked().await)).await);
 
     site.scene.platform.wait_for_deliveries().await;
