@@ -180,7 +180,9 @@ pub use data_care::{
 pub use foundation::audit;
 pub use migration::TABLES;
 pub use outbound::webhooks::health::{FailingWebhook, failing_webhooks};
-pub use tree::organisations::logo_file::parse as parse_logo;
+pub use tree::organisations::logo_file::{
+    MAX_FILE_BYTES as MAX_LOGO_FILE_BYTES, parse as parse_logo,
+};
 
 /// Creates the tables, or brings them to the newest format.
 pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {

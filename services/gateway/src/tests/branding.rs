@@ -74,7 +74,7 @@ async fn a_preview_refuses_a_wrong_logo() {
     double.refuse("preview_logo", Status::invalid_argument("too large"));
     let page = upload(&double, &form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    page.says("Choose a PNG file");
+    page.says("Choose a PNG or JPEG file");
     page.does_not_say("file_base64");
 
     double.refuse("preview_logo", Status::unavailable(""));

@@ -10,8 +10,8 @@ use zune_jpeg::{
 
 /// Size of an organisation's logo.
 const MAX_BYTES: usize = 50_000;
-/// Size of a JPEG file that is converted to a logo.
-const MAX_JPEG_BYTES: usize = 1_000_000;
+/// Size of a PNG or JPEG file that is scaled down to a logo.
+pub const MAX_FILE_BYTES: usize = 1_000_000;
 /// Width and height of an organisation's logo, in pixels. A small file can unpack to fill a browser's memory.
 const MAX_PIXELS: usize = 2_000;
 /// The greatest height of a converted logo: four times that at which it is shown.
@@ -19,19 +19,36 @@ const CONVERTED_HEIGHT: usize = 192;
 
 const DAMAGED: Malformed = Malformed("a picture in the format PNG or JPEG");
 
-/// Returns a whole PNG or JPEG picture as a PNG file. SVG is refused, because it can contain scripts.
+/// Returns a whole PNG or JPEG picture as a small PNG file. One that is so already stays as it is.
+///
+/// SVG is refused, because it can contain scripts.
 pub fn parse(file: Vec<u8>) -> Result<Vec<u8>, Malformed> {
-    if file.starts_with(&[0xff, 0xd8]) {
-        return read_jpeg(&file)?.to_small_png().map_err(|_| DAMAGED);
+    if file.len() > MAX_FILE_BYTES {
+        return Err(Malformed("a file of at most 1,000,000 bytes"));
     }
-    if file.len() > MAX_BYTES {
-        return Err(Malformed("a PNG file of at most 50,000 bytes"));
+    let is_jpeg = file.starts_with(&[0xff, 0xd8]);
+    let picture = if is_jpeg { read_jpeg(&file)? } else { read_png(&file)? };
+    if !is_jpeg && file.len() <= MAX_BYTES {
+        return Ok(file);
     }
-    let mut picture = png::Decoder::new(Cursor::new(&file)).read_info().map_err(|_| DAMAGED)?;
-    check_dimensions(picture.info().width as usize, picture.info().height as usize)?;
-    while picture.next_row().map_err(|_| DAMAGED)?.is_some() {}
-    drop(picture);
-    Ok(file)
+    picture.to_small_png().map_err(|_| DAMAGED)
+}
+
+/// Reads a PNG picture onto white, on which logos are shown.
+fn read_png(file: &[u8]) -> Result<Picture, Malformed> {
+    let mut decoder = png::Decoder::new(Cursor::new(file));
+    // With these, each pixel is grey or RGB in 8 bits, followed by its opacity.
+    decoder.set_transformations(png::Transformations::ALPHA | png::Transformations::STRIP_16);
+    let mut reader = decoder.read_info().map_err(|_| DAMAGED)?;
+    check_dimensions(reader.info().width as usize, reader.info().height as usize)?;
+    let mut pixels = vec![0; reader.output_buffer_size().ok_or(DAMAGED)?];
+    let frame = reader.next_frame(&mut pixels).map_err(|_| DAMAGED)?;
+    let pixels = pixels[..frame.buffer_size()].chunks_exact(frame.color_type.samples());
+    let rgb = pixels.filter_map(<[u8]>::split_last).flat_map(|(opacity, colour)| {
+        let on_white = |value: u8| 255 - (u16::from(255 - value) * u16::from(*opacity) / 255) as u8;
+        [0, 1, 2].map(|channel| on_white(colour[channel % colour.len()]))
+    });
+    Ok(Picture { width: frame.width as usize, height: frame.height as usize, rgb: rgb.collect() })
 }
 
 fn check_dimensions(width: usize, height: usize) -> Result<(), Malformed> {
@@ -40,9 +57,6 @@ fn check_dimensions(width: usize, height: usize) -> Result<(), Malformed> {
 }
 
 fn read_jpeg(file: &[u8]) -> Result<Picture, Malformed> {
-    if file.len() > MAX_JPEG_BYTES {
-        return Err(Malformed("a JPEG file of at most 1,000,000 bytes"));
-    }
     let options =
         DecoderOptions::default().set_strict_mode(true).jpeg_set_out_colorspace(ColorSpace::RGB);
     let mut decoder = JpegDecoder::new_with_options(ZCursor::new(file), options);
@@ -119,6 +133,36 @@ mod tests {
     }
 
     #[test]
+    fn a_large_png_of_any_colour_type_is_scaled_down_onto_white() {
+        use png::{BitDepth::*, ColorType::*};
+        for (colour_type, depth, pixel, expected) in [
+            (Rgb, Eight, &[200, 30, 30][..], [200, 30, 30]),
+            (Rgba, Eight, &[0, 0, 0, 0], [255; 3]),
+            (Rgba, Sixteen, &[255, 0, 0, 0, 0, 0, 128, 0], [255, 127, 127]),
+            (Grayscale, Eight, &[9], [9; 3]),
+            (Grayscale, Sixteen, &[9, 0], [9; 3]),
+            (GrayscaleAlpha, Eight, &[9, 255], [9; 3]),
+            (Indexed, Eight, &[0], [1, 2, 3]),
+        ] {
+            let mut file = Vec::new();
+            let mut encoder = png::Encoder::new(&mut file, 300, 200);
+            encoder.set_color(colour_type);
+            encoder.set_depth(depth);
+            encoder.set_compression(png::Compression::NoCompression);
+            if colour_type == Indexed {
+                encoder.set_palette(vec![1, 2, 3]);
+            }
+            encoder.write_header().unwrap().write_image_data(&pixel.repeat(300 * 200)).unwrap();
+
+            let small = parse(file).unwrap();
+            let picture = read_png(&small).unwrap();
+            assert_eq!([picture.width, picture.height], [150, 100], "{colour_type:?}");
+            assert_eq!(picture.rgb[..3], expected, "{colour_type:?}");
+            assert_eq!(parse(small.clone()).unwrap(), small);
+        }
+    }
+
+    #[test]
     fn the_dimensions_of_a_jpeg_logo_are_checked_before_it_is_decoded() {
         let frame = JPEG.windows(2).position(|it| it == [0xff, 0xc0]).unwrap();
         let mut tall = JPEG.to_vec();
@@ -126,7 +170,7 @@ mod tests {
         tall[frame + 5..frame + 7].copy_from_slice(&2_001_u16.to_be_bytes());
         assert!(parse(tall).unwrap_err().0.contains("2,000 pixels"));
         assert_eq!(parse(JPEG[..100].to_vec()).unwrap_err().0, DAMAGED.0);
-        let heavy = [JPEG, &vec![0; MAX_JPEG_BYTES]].concat();
+        let heavy = [JPEG, &vec![0; MAX_FILE_BYTES]].concat();
         assert!(parse(heavy).unwrap_err().0.contains("1,000,000 bytes"));
     }
 

@@ -9,7 +9,7 @@ use prost_reflect::{FieldDescriptor, Kind as Type, Value};
 use secrecy::SecretString;
 use toml::de::DeValue;
 
-/// Size of a logo or a secret that a file of `usher apply` names.
+/// Size of a secret that a file of `usher apply` names.
 const MAX_NAMED_FILE_BYTES: u64 = 50_000;
 
 /// Returns the value of an environment variable.
@@ -168,9 +168,10 @@ impl Source<'_> {
         }
     }
 
-    /// Reads a logo. Other formats are converted, so they could not be compared with what is stored.
+    /// Reads a logo as it would be stored, so that the two can be compared.
     pub fn logo(&self, value: &DeValue<'_>) -> Result<Vec<u8>, String> {
-        let png = self.file(&self.text(value)?)?;
+        let path = self.folder.join(self.text(value)?);
+        let png = read_at_most(&path, organisation::MAX_LOGO_FILE_BYTES as u64)?;
         if !png.starts_with(b"\x89PNG") {
             return Err("expected a PNG file".to_owned());
         }

@@ -76,7 +76,7 @@ async fn each_part_of_the_look_is_inherited_downwards_only(test_infra: TestInfra
 async fn only_a_small_png_and_a_dark_colour_are_accepted(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    let heavy = [png(1), vec![0; 50_000]].concat();
+    let heavy = [png(1), vec![0; 1_000_000]].concat();
     for wrong in [b"<svg onload='alert(1)'/>".to_vec(), png(2_001), png(500)[..45].to_vec(), heavy]
     {
         assert_eq!(violations(preview_logo(&owner, &root, wrong.clone()).await), ["png"]);
