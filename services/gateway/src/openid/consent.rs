@@ -48,6 +48,11 @@ impl Consent {
             redirect: reply.deny(),
         }
     }
+
+    fn heading(&self) -> String {
+        let message = if self.manages { "openid-confirm-manage.title" } else { "openid-confirm" };
+        translate_with(message, "application", &self.application)
+    }
 }
 
 /// Names the host of a redirect URL, and warns if any program on the device could listen there (RFC 8252, 8.6).

@@ -22,7 +22,8 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     grace.press("Oakwood School").await;
     grace.sees("Planner at Oakwood School").await;
     grace.press("Team").await;
-    grace.sees("in each organisation for which you sign in and all below it").await;
+    grace.sees("Let Timetable manage your team?").await;
+    grace.sees("in each organisation for which you sign in, and all below it").await;
     grace.press("Continue").await;
     grace.sees("Team of Oakwood School").await;
     let oakwood = grace.value("document.forms[0].getAttribute('action')").await;
