@@ -142,6 +142,12 @@ impl Infra {
         Ok(Sms::open(url, HttpClient::for_operator(&self.settings).pool("")?, self.mail.as_ref()))
     }
 
+    /// Returns true if this process serves the example application: it runs all services, for development.
+    pub fn has_example(&self) -> bool {
+        self.settings.process_kind == crate::ProcessKind::AllInOne
+            && self.settings.environment == crate::Environment::Development
+    }
+
     /// Returns true if emails go to a mailbox that a browser can read, and this process has it.
     pub fn has_mailbox(&self) -> bool {
         matches!(self.settings.smtp_url, MailUrl::Mailbox(_)) && self.mail.is_some()

@@ -45,6 +45,19 @@ function renewAutofill() {
 const offer = document.getElementById("passkey-offer");
 if (offer) offer.hidden = !window.PublicKeyCredential;
 
+// The tab keeps a typed name while the passkey is created, for the form that follows.
+const enrolment = document.getElementById("enrolment");
+offer?.addEventListener("submit", () => {
+  const fields = [...enrolment.querySelectorAll("[name$=_name]")];
+  sessionStorage[enrolment.action] = JSON.stringify(fields.map(({ name, value }) => [name, value]));
+});
+if (enrolment && sessionStorage[enrolment.action]) {
+  for (const [name, value] of JSON.parse(sessionStorage[enrolment.action])) {
+    if (enrolment.elements[name]) enrolment.elements[name].value = value;
+  }
+  delete sessionStorage[enrolment.action];
+}
+
 if (button && window.PublicKeyCredential) {
   const failure = document.getElementById("passkey-failure");
   button.hidden = false;

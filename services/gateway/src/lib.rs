@@ -46,6 +46,7 @@ pub fn build(infra: &Infra, languages: &'static Languages) -> anyhow::Result<Mod
         peers: infra.peers("gateway")?,
         clock: infra.clock.clone(),
         has_mailbox: infra.has_mailbox(),
+        has_example: infra.has_example(),
         public_url: infra.settings.public_url.as_str().into(),
         is_https: infra.settings.public_url.starts_with("https:"),
         has_passkeys: url::Url::parse(&infra.settings.public_url)

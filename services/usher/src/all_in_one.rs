@@ -18,8 +18,7 @@ use identity::Owner;
 use kernel::{Clock, SealKey, Sealed, Uuid};
 use prometheus::Registry;
 use service::{
-    Environment, InProcess, Infra, Listeners, Management, ProcessKind, RawSettings, SETTINGS,
-    Settings,
+    InProcess, Infra, Listeners, Management, ProcessKind, RawSettings, SETTINGS, Settings,
 };
 use tokio::{net::TcpListener, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
@@ -39,13 +38,23 @@ pub struct Addresses {
     pub grpc: [SocketAddr; 3],
     /// Address of `/livez`, `/readyz` and `/metrics`.
     pub management: SocketAddr,
+    /// True if the default of `public_url` has the host `localhost`, and not the IP address of `http`.
+    pub is_at_localhost: bool,
 }
 
 impl Addresses {
     /// Returns loopback addresses with port 0, so that the operating system chooses free ports.
     pub fn free() -> Self {
         let free = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
-        Self { http: free, grpc: [free; 3], management: free }
+        Self { http: free, grpc: [free; 3], management: free, is_at_localhost: false }
+    }
+
+    /// Returns the default of `public_url`.
+    fn public_url(&self) -> String {
+        match self.is_at_localhost {
+            true => format!("http://localhost:{}", self.http.port()),
+            false => format!("http://{}", connectable(self.http)),
+        }
     }
 }
 
@@ -97,7 +106,7 @@ pub async fn prepare(
                 return error;
             }
             let url = match raw.text("public_url") {
-                "" => format!("http://{}", connectable(address)),
+                "" => addresses.public_url(),
                 url => url.to_owned(),
             };
             anyhow::anyhow!("{address} is in use. Perhaps Usher is running already: open {url}")
@@ -111,7 +120,7 @@ pub async fn prepare(
     }
     addresses.management = sockets[4].local_addr()?;
 
-    raw.set_default("public_url", format!("http://{}", connectable(addresses.http)));
+    raw.set_default("public_url", addresses.public_url());
     raw.set_default("status_targets", connectable(addresses.management).to_string());
     let mut settings = embedded(data_dir, raw, false).await?;
     [settings.identity_url, settings.organisation_url, settings.notification_url] =
@@ -209,7 +218,7 @@ pub async fn start(
         &infra.settings.default_language,
     );
     let mut gateway = gateway::build(&infra, languages)?;
-    if infra.settings.environment == Environment::Development {
+    if infra.has_example() {
         let server = format!("http://{}", connectable(addresses.http));
         let example = example::routes(&infra.settings.public_url, &server, example_clients)?;
         gateway.http = gateway.http.map(|routes| routes.merge(example));

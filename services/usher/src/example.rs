@@ -40,6 +40,9 @@ const TEST_COOKIE: &str = "example";
 
 const CALLBACK: &str = "/example/callback";
 
+const HAS_SECRET: &str = "This application is registered with a client secret, which the example does not have. \
+                          Delete it in Usher, and press “Use the example application”.";
+
 const PERIODS: [&str; 3] = ["09:00", "11:00", "13:30"];
 
 const WEEK: [(&str, [&str; 3]); 5] = [
@@ -284,7 +287,13 @@ impl Example {
             ("code_verifier", verifier),
         ];
         let request = self.http.post(format!("{}/oauth2/token", self.server)).form(&form);
-        expect(200, "exchanging the code", request).await
+        expect(200, "exchanging the code", request).await.map_err(|error| {
+            if error.to_string().contains("invalid_client") {
+                anyhow::Error::msg(HAS_SECRET)
+            } else {
+                error
+            }
+        })
     }
 
     /// Exchanges the code for tokens, and asks Usher who the person is.

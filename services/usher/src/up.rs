@@ -38,6 +38,10 @@ pub struct UpOptions {
     /// Listen address of the web pages and the REST API. It also answers /readyz, with only a status.
     #[arg(long, env = "USHER_HTTP", default_value = "127.0.0.1:8080")]
     http: SocketAddr,
+    /// Use http://localhost and the port of --http as the public URL, unless USHER_PUBLIC_URL is set. Browsers allow
+    /// passkeys there, but not at 127.0.0.1.
+    #[arg(long)]
+    localhost: bool,
     /// First of three consecutive gRPC ports: identity, organisation, notification. 0 chooses free ports. They listen
     /// on 127.0.0.1, or on USHER_GRPC_HOST.
     #[arg(long, default_value_t = 50051)]
@@ -100,7 +104,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     raw.set_default("log_filter", "warn");
     let port = |offset: u16| if grpc_port == 0 { 0 } else { grpc_port.saturating_add(offset) };
     let grpc = [0, 1, 2].map(|offset| SocketAddr::from(([127, 0, 0, 1], port(offset))));
-    let addresses = Addresses { http, grpc, management };
+    let addresses = Addresses { http, grpc, management, is_at_localhost: options.localhost };
     let prepared = all_in_one::prepare(data_dir, addresses, raw).await?;
     warn_of_unused_data(data_dir, &prepared.settings.database_url).await;
     let access = prepared.settings.mailbox_access();
@@ -272,7 +276,7 @@ fn place_of_data(database_url: &DatabaseUrl, data_dir: &Path) -> String {
 /// Returns the lines with the addresses of the services.
 fn address_banner(running: &Running, settings: &Settings) -> String {
     let url = &settings.public_url;
-    let Addresses { http, grpc: [identity, organisation, notification], management } =
+    let Addresses { http, grpc: [identity, organisation, notification], management, .. } =
         running.addresses;
     let mut lines = vec![format!("  Pages and REST       {url}")];
     if *url != running.url() {

@@ -333,12 +333,6 @@ join-access =
         [one] die Rolle
        *[other] die Rollen
     } <strong>{ $roles }</strong>.
-join-organisation-roles =
-    { $count ->
-        [one] Rolle
-       *[other] Rollen
-    } in der Organisation
-join-about = Über diese Einladung
 join-continue = Als { $person } fortfahren
 join-stay = Als { $person } angemeldet bleiben
 term-approval = Nachdem Sie angenommen haben, muss jemand in der Organisation Ihre Mitgliedschaft genehmigen.
@@ -377,7 +371,6 @@ problem-join-unfinished = Ihr Konto ist eingerichtet, aber der Beitritt wurde ni
 message-for-you = Eine Nachricht für Sie
 person-writes = { $person } schreibt
 invited-by = Eingeladen von
-invited-address = Einladung an
 declined-title = Sie haben abgelehnt
 declined-about = Sie werden kein Mitglied von <strong>{ $organisation }</strong>.
 declined-next = Falls Sie es sich anders überlegen, bitten Sie um eine neue Einladung. Sie können diese Seite schließen.
@@ -422,7 +415,6 @@ renew-later = Bitte versuchen Sie es morgen erneut
 renew-superseded = Diese Einladung ist überholt
     .about = Sie wurde ersetzt, oder Ihr Zugang hat sich seitdem geändert. Falls Sie eine neuere Einladung haben, nutzen Sie diese. Falls Sie ein Konto haben, sehen Sie Ihren Zugang nach der Anmeldung. Fragen Sie sonst, oder wenn etwas fehlt, die Person, die Sie eingeladen hat.
     .next = Anmelden
-link-works = Der Link gilt
 link-works-for = Der Link gilt { $duration }.
 end-revoked = Diese Einladung wurde widerrufen
     .why = Die Organisation hat die Einladung zurückgenommen.
@@ -668,6 +660,7 @@ factor-passkey-about = Sie melden sich mit Fingerabdruck, Gesicht oder der PIN I
 passkey-create = Passkey erstellen
 passkey-use = Meinen Passkey benutzen
 passkey-sign-in = Mit Passkey anmelden
+passkey-needs-name = Hier gibt es keine Passkeys, weil Browser sie unter einer IP-Adresse nicht erlauben. Die Website braucht einen Namen, etwa localhost.
 passkey-failure = Der Passkey wurde nicht benutzt. Versuchen Sie es noch einmal.
 passkey-unknown = Dieser Passkey gilt hier nicht. Vielleicht wurde er entfernt. Wählen Sie einen anderen Weg.
 factor-app = Authenticator-App
@@ -792,6 +785,7 @@ related-invitations = Sie haben weitere Einladungen
 home-checklist = Erste Schritte
 home-step-invite = Jede Person bekommt eine E-Mail und genau die Rolle, die Sie wählen.
 home-step-application = Verbinden Sie die Anwendung über OpenID Connect, damit sich Ihre Mitglieder dort anmelden können.
+home-use-example = Beispielanwendung verwenden
 home-try = Anwendung ausprobieren
 home-step-try = Fügen Sie die Einstellungen dort ein und melden Sie sich einmal selbst an.
 home-branding = Logo und Farbe festlegen

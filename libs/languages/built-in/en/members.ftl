@@ -333,12 +333,6 @@ join-access =
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
-join-organisation-roles =
-    { $count ->
-        [one] Role
-       *[other] Roles
-    } in the organisation
-join-about = About this invitation
 join-continue = Continue as { $person }
 join-stay = Stay signed in as { $person }
 term-approval = After you accept, somebody at the organisation must approve your membership.
@@ -377,7 +371,6 @@ problem-join-unfinished = Your account is ready, but joining did not finish. Ope
 message-for-you = A message for you
 person-writes = { $person } writes
 invited-by = Invited by
-invited-address = Invited address
 declined-title = You have declined
 declined-about = You will not become a member of <strong>{ $organisation }</strong>.
 declined-next = If you change your mind, ask the person who invited you for a new invitation. You can close this page.
@@ -422,7 +415,6 @@ renew-later = Please try again tomorrow
 renew-superseded = This invitation is out of date
     .about = It was replaced, or your access has changed since. If you have a newer invitation, use that. If you have an account, sign in to see your access. Otherwise, or if something is missing, ask the person who invited you.
     .next = Sign in
-link-works = The link works
 link-works-for = The link works { $duration }.
 end-revoked = This invitation was revoked
     .why = The organisation has withdrawn it.
@@ -668,6 +660,7 @@ factor-passkey-about = You sign in with your fingerprint, your face or the PIN o
 passkey-create = Create a passkey
 passkey-use = Use my passkey
 passkey-sign-in = Sign in with a passkey
+passkey-needs-name = There are no passkeys here, because browsers allow none at an IP address. The site needs a name, such as localhost.
 passkey-failure = The passkey was not used. Try again.
 passkey-unknown = This passkey does not work here. It may have been removed. Sign in another way.
 factor-app = Authenticator app
@@ -792,6 +785,7 @@ related-invitations = You have more invitations
 home-checklist = Get started
 home-step-invite = Each person gets one email, and exactly the role that you choose.
 home-step-application = Connect it with OpenID Connect, so that your members can sign in to it.
+home-use-example = Use the example application
 home-try = Try your application
 home-step-try = Paste the settings into it, and sign in once yourself.
 home-branding = Add your logo and colour

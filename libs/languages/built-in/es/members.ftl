@@ -333,12 +333,6 @@ join-access =
         [one] el rol
        *[other] los roles
     } <strong>{ $roles }</strong>.
-join-organisation-roles =
-    { $count ->
-        [one] Rol
-       *[other] Roles
-    } en la organización
-join-about = Acerca de esta invitación
 join-continue = Continuar como { $person }
 join-stay = Mantener la sesión como { $person }
 term-approval = Cuando acepte, alguien de la organización deberá aprobar su incorporación.
@@ -377,7 +371,6 @@ problem-join-unfinished = Su cuenta está lista, pero usted no ha terminado de u
 message-for-you = Un mensaje para usted
 person-writes = { $person } escribe
 invited-by = Invitación de
-invited-address = Dirección invitada
 declined-title = Ha rechazado la invitación
 declined-about = No será miembro de <strong>{ $organisation }</strong>.
 declined-next = Si cambia de opinión, pida a quien le envió la invitación que le envíe otra. Puede cerrar esta página.
@@ -422,7 +415,6 @@ renew-later = Vuelva a intentarlo mañana
 renew-superseded = Esta invitación ya no está vigente
     .about = Se ha sustituido, o su acceso ha cambiado desde entonces. Si tiene una invitación más reciente, úsela. Si tiene una cuenta, inicie sesión para ver su acceso. Si no, o si falta algo, consulte a quien le envió la invitación.
     .next = Iniciar sesión
-link-works = El enlace es válido
 link-works-for = El enlace es válido { $duration }.
 end-revoked = Esta invitación se ha revocado
     .why = La organización la ha retirado.
@@ -669,6 +661,7 @@ factor-passkey-about = Inicie sesión con su huella, su cara o el PIN de su disp
 passkey-create = Crear una llave de acceso
 passkey-use = Usar mi llave de acceso
 passkey-sign-in = Iniciar sesión con llave de acceso
+passkey-needs-name = Aquí no hay llaves de acceso, porque los navegadores no las permiten en una dirección IP. El sitio necesita un nombre, como localhost.
 passkey-failure = No se ha usado la llave de acceso. Inténtelo de nuevo.
 passkey-unknown = Esta llave de acceso no funciona aquí. Puede que se haya eliminado. Inicie sesión de otra forma.
 factor-app = Aplicación de autenticación
@@ -793,6 +786,7 @@ related-invitations = Tiene más invitaciones
 home-checklist = Primeros pasos
 home-step-invite = Cada persona recibe un correo y exactamente el rol que usted elija.
 home-step-application = Conéctela con OpenID Connect para que sus miembros puedan iniciar sesión en ella.
+home-use-example = Usar la aplicación de ejemplo
 home-try = Probar su aplicación
 home-step-try = Pegue en ella la configuración e inicie sesión una vez.
 home-branding = Añadir su logotipo y su color

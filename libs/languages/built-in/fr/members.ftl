@@ -333,12 +333,6 @@ join-access =
         [one] le rôle
        *[other] les rôles
     } <strong>{ $roles }</strong>.
-join-organisation-roles =
-    { $count ->
-        [one] Rôle
-       *[other] Rôles
-    } dans l’organisation
-join-about = À propos de cette invitation
 join-continue = Continuer avec le compte { $person }
 join-stay = Rester sur le compte { $person }
 term-approval = Une fois l’invitation acceptée, une personne de l’organisation devra approuver votre adhésion.
@@ -377,7 +371,6 @@ problem-join-unfinished = Votre compte est prêt, mais l’adhésion n’a pas a
 message-for-you = Un message pour vous
 person-writes = { $person } écrit
 invited-by = Invitation envoyée par
-invited-address = Adresse invitée
 declined-title = Vous avez refusé l’invitation
 declined-about = Vous ne rejoindrez pas <strong>{ $organisation }</strong>.
 declined-next = Si vous changez d’avis, demandez à la personne qui vous a envoyé l’invitation de vous en envoyer une nouvelle. Vous pouvez fermer cette page.
@@ -422,7 +415,6 @@ renew-later = Veuillez réessayer demain
 renew-superseded = Cette invitation n’est plus d’actualité
     .about = Elle a été remplacée, ou vos accès ont changé depuis. Si vous avez une invitation plus récente, utilisez-la. Si vous avez un compte, connectez-vous pour voir vos accès. Sinon, ou s’il manque quelque chose, contactez la personne qui vous a envoyé l’invitation.
     .next = Se connecter
-link-works = Le lien est valable
 link-works-for = Le lien est valable { $duration }.
 end-revoked = Cette invitation a été révoquée
     .why = L’organisation l’a retirée.
@@ -669,6 +661,7 @@ factor-passkey-about = Vous vous connectez avec votre empreinte, votre visage ou
 passkey-create = Créer une clé d’accès
 passkey-use = Utiliser ma clé d’accès
 passkey-sign-in = Se connecter avec une clé d’accès
+passkey-needs-name = Il n’y a pas de clés d’accès ici, car les navigateurs ne les autorisent pas à une adresse IP. Le site a besoin d’un nom, comme localhost.
 passkey-failure = La clé d’accès n’a pas été utilisée. Réessayez.
 passkey-unknown = Cette clé d’accès ne fonctionne pas ici. Elle a peut-être été supprimée. Connectez-vous autrement.
 factor-app = Application d’authentification
@@ -794,6 +787,7 @@ related-invitations = Vous avez d’autres invitations
 home-checklist = Premiers pas
 home-step-invite = Chaque personne reçoit un e-mail, et exactement le rôle que vous choisissez.
 home-step-application = Reliez-la avec OpenID Connect pour que vos membres puissent s’y connecter.
+home-use-example = Utiliser l’application d’exemple
 home-try = Essayer votre application
 home-step-try = Collez-y les paramètres, puis connectez-vous une première fois.
 home-branding = Ajouter votre logo et votre couleur

@@ -1,6 +1,6 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
-mod applications;
+pub(crate) mod applications;
 pub(crate) mod attention;
 mod attributes;
 pub(crate) mod audit_log;

@@ -336,9 +336,8 @@ async fn a_link_shows_the_inviter_the_application_and_the_message() {
         double.invitee_is(status);
         let page = browse(&double.gateway, "/invitations/t1").await;
         page.is_page(StatusCode::OK);
-        for told in ["Grace Hopper writes", "<dd>Timetable</dd>", "<dd>Grace Hopper</dd>"] {
-            page.says(told);
-        }
+        page.says("Grace Hopper writes");
+        assert_eq!(page.text.matches("Timetable").count(), 1, "{}", page.text);
         page.says("Welcome!\n&#60;b&#62;Bring tea.");
         // Browsers apply `form-action` to redirects that follow a form.
         let policy = page.header("content-security-policy");

@@ -103,3 +103,37 @@ async fn copy(browser: &Browser, field: &str) -> String {
     let value = browser.value(&format!("document.getElementById('{field}').value")).await;
     value.as_str().expect(field).to_owned()
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
+async fn the_example_application_takes_one_press() {
+    let platform = Platform::up(&[]).await;
+    let grace = Browser::start("en").await;
+    grace.open(&platform.anonymous().url("/")).await;
+    grace.sees("browsers allow none at an IP address").await;
+    grace.sign_in(OWNER).await;
+    grace.press("Create your first organisation").await;
+    grace.fill("display_name", "Hillside School").await;
+    grace.fill("your_name", "Grace Hopper").await;
+    grace.press("Create").await;
+    grace.sees("Use the example application").await;
+    grace.check("first-run-example-form").await;
+    grace.press("Home").await;
+    grace.check("first-run-example").await;
+    grace.press("Use the example application").await;
+    assert_eq!(steps_done(&grace).await, json!([true, true, false, false, false]));
+    grace.press("Try your application").await;
+    grace.press("Open Timetable").await;
+    grace.sees("Teacher at Hillside School").await;
+
+    let owner = platform.owner().await;
+    let other = owner.create_organisation("Other", None).await;
+    let callback = owner.url("/example/callback");
+    let with_secret = json!({ "display_name": "Mine", "open": true, "redirect_urls": [callback] });
+    let path = format!("/api/organisations/{other}/applications");
+    let created = owner.post(&path, &with_secret).await.expect(201);
+    let id = created["application"]["id"].as_str().expect("an id");
+    grace.open(&owner.url(&format!("/example?client_id={id}"))).await;
+    grace.press("Continue").await;
+    grace.sees("registered with a client secret").await;
+}

@@ -55,12 +55,15 @@ async fn join_with_passkey(browser: &Browser, link: &str) -> String {
     browser.open(link).await;
     browser.check("invitation-passkey").await;
     browser.allow_scripts(true).await;
+    browser.fill("given_name", "Amalie").await;
     browser.press("Join with a passkey").await;
     browser.press("Create a passkey").await;
     browser.sees("Your recovery codes").await;
     let code = browser.value("document.querySelector('#recovery-codes code').textContent").await;
     browser.press("I have saved them").await;
     browser.sees("Confirm your name").await;
+    assert_eq!(browser.value("given_name.value").await, "Amalie");
+    browser.fill("given_name", "Emmy").await;
     browser.check("invitation-passkey-last-step").await;
     browser.press("Accept and join").await;
     code.as_str().expect("a recovery code").to_owned()

@@ -22,7 +22,7 @@ async fn the_readme_ends_with_the_new_teacher_in_timetable() {
     // One browser does it all, so the inviter is still signed in when the invitation is opened.
     let browser = Browser::start("en").await;
     let separator = Regex::new(r", and |, |\. ").unwrap();
-    for step in steps.replace("http://127.0.0.1:8080", url).lines() {
+    for step in steps.replace("http://localhost:8080", url).lines() {
         for clause in separator.split(step.trim_end_matches('.')).skip(1) {
             follow(&browser, clause).await;
         }
@@ -34,6 +34,10 @@ async fn the_readme_ends_with_the_new_teacher_in_timetable() {
         browser.sees(text).await;
     }
     browser.check("timetable").await;
+
+    browser.allow_scripts(true).await;
+    browser.open(&format!("{url}/sign-in")).await;
+    browser.sees("Sign in with a passkey").await;
 }
 
 /// Does what one clause of a step says, and nothing else.

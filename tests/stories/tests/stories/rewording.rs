@@ -11,7 +11,7 @@ const MEMBERS: &str = "\
 organisation = School
 join-title = Enrol at { $school }
 join-retired = No version has this message
-join-about = About <script>alert(1)</script>
+join-decline = No <script>alert(1)</script>
 join-password = Pick { a password
 join-accept = Join the school
 ";
@@ -48,10 +48,10 @@ async fn good_texts_apply_and_outdated_ones_are_reported_and_skipped() {
     let owner = platform.owner().await;
     let school = owner.create_organisation("Hillside", None).await;
     for (locale, in_email, on_page) in [
-        ("en", "Join your school", ["Join Hillside", "About this invitation", "Join the school"]),
-        ("de", "Einladung", ["Hillside beitreten", ">Organisation<", "Annehmen und beitreten"]),
+        ("en", "Join your school", ["Join Hillside", "I do not want to join", "Join the school"]),
+        ("de", "Einladung", ["Hillside beitreten", "Der Link gilt", "Annehmen und beitreten"]),
         // What Welsh lacks comes from the reworded English.
-        ("cy", "Join your school", ["Ymuno â Hillside", ">School<", "Choose a password"]),
+        ("cy", "Join your school", ["Ymuno â Hillside", "Join the school", "Choose a password"]),
     ] {
         let email = format!("ada.{locale}@example.com");
         let invitation = json!({ "organisation_id": school, "email": email, "locale": locale });

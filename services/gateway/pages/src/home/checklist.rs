@@ -11,6 +11,8 @@ use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
+use crate::organisation::applications::example::ExampleButton;
+
 /// Time after the creation of an organisation for which its owner sees the checklist.
 const CHECKLIST_LIFETIME: kernel::Duration = kernel::Duration::days(30);
 
@@ -22,6 +24,8 @@ pub(super) struct Step {
     /// The page of the step. Empty while it needs an earlier step.
     pub path: String,
     pub is_done: bool,
+    /// A button that does the step at once.
+    pub example: Option<ExampleButton>,
 }
 
 /// Returns the steps of a person with these organisations. There are none once all are done.
@@ -74,6 +78,7 @@ struct Progress {
     has_first_sign_in: bool,
     has_invited: bool,
     has_branding: bool,
+    example: Option<ExampleButton>,
 }
 
 impl Progress {
@@ -117,6 +122,7 @@ impl Progress {
             organisation: Some(id.clone()),
             is_customer: usable.iter().any(|it| it.organisation_id != *id),
             application,
+            example: ExampleButton::new(gateway, id),
             has_first_sign_in,
             has_invited: invited.get_ref().invitations.iter().any(|it| it.invitee_id != me),
             has_branding: branding
@@ -130,6 +136,7 @@ impl Progress {
             about,
             path: path.unwrap_or_default(),
             is_done,
+            example: None,
         };
         let organisation = self.organisation.as_ref();
         let application = self.application.as_ref();
@@ -141,7 +148,10 @@ impl Progress {
             let add = page("applications/new");
             let connect = application.and_then(|id| page(&format!("applications/{id}/connect")));
             steps.extend([
-                step("application-add", "home-step-application", add, application.is_some()),
+                Step {
+                    example: self.example.clone().filter(|_| application.is_none()),
+                    ..step("application-add", "home-step-application", add, application.is_some())
+                },
                 step("home-try", "home-step-try", connect, self.has_first_sign_in),
             ]);
         }

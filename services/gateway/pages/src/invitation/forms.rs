@@ -78,7 +78,7 @@ pub(super) fn directory(link: &Link) -> Response {
 /// The enrolment form, for a person without a password. It never contains a typed password.
 pub(super) fn enrolment(status: StatusCode, link: &Link, errors: FormErrors) -> Response {
     let page = form(status, link, EnrolForm { link: link.clone(), errors });
-    if link.offers_passkey() { allow_passkeys(page) } else { page }
+    if link.needs_script() { allow_passkeys(page) } else { page }
 }
 
 /// The sign-in form, for a person with a password.

@@ -86,6 +86,8 @@ pub(crate) struct Link {
     pub is_passwordless: bool,
     /// True if passkeys work at this site.
     pub has_passkeys: bool,
+    /// True if they do not, because the site has no host name.
+    pub is_at_ip_address: bool,
 }
 
 impl Link {
@@ -183,6 +185,7 @@ impl Link {
             is_proved: false,
             is_passwordless: false,
             has_passkeys: gateway.has_passkeys,
+            is_at_ip_address: !gateway.has_passkeys,
         })
     }
 
@@ -221,6 +224,11 @@ impl Link {
     /// in its challenge instead.
     pub fn offers_passkey(&self) -> bool {
         self.has_passkeys && !self.is_proved && self.policy.sign_in_factor() != SignInFactor::Strong
+    }
+
+    /// Returns true if the enrolment form offers a passkey, or takes back the name that was typed before one.
+    pub fn needs_script(&self) -> bool {
+        self.offers_passkey() || self.is_passwordless
     }
 
     /// Returns the number of steps of an enrolment with a challenge: the invitation, the challenge, the recovery codes
@@ -274,7 +282,7 @@ impl Link {
         // If a service account has invited, the organisation does.
         let inviter = if self.inviter.is_empty() { &self.organisation } else { &self.inviter };
         let count = self.invitation.roles.len();
-        let roles = self.roles();
+        let roles = role_list(&self.invitation.role_display_names);
         let email = &self.invitation.email;
         let values = [("inviter", &**inviter), ("email", email), ("roles", &roles)];
         if self.application.is_empty() {
@@ -282,11 +290,6 @@ impl Link {
         }
         let membership = markup_with("join-offer-organisation", count, &values);
         format!("{membership} {}", access(&self.invitation, &self.application))
-    }
-
-    /// Returns the names of the offered roles, as a list.
-    pub fn roles(&self) -> String {
-        role_list(&self.invitation.role_display_names)
     }
 }
 

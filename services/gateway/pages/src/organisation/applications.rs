@@ -3,6 +3,7 @@ mod connect;
 mod create;
 mod creator_access;
 mod customers;
+pub(crate) mod example;
 mod member;
 mod people;
 mod role;
@@ -30,7 +31,7 @@ use gateway_web::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
-        routing::{get, get_post},
+        routing::{get, get_post, post},
     },
     page, translate, translate_with,
 };
@@ -46,6 +47,7 @@ pub(super) fn routes() -> Router<Gateway> {
     let below = |path: &str| format!("{one}{path}");
     Router::new()
         .route("/organisations/{id}/applications", get(list))
+        .route("/organisations/{id}/example-application", post(example::register))
         .route("/organisations/{id}/applications/new", get_post(create::show, create::create))
         .route(one, get_post(people::list, people::change::change))
         .route(&below("/people.csv"), get(people::export::export))

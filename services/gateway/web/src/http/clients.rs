@@ -61,6 +61,8 @@ pub struct Gateway {
     pub clock: Clock,
     /// True if there is a mailbox to which the start page can link.
     pub has_mailbox: bool,
+    /// True if this process serves the example application at `/example`.
+    pub has_example: bool,
     /// The URL of this site, without a slash at its end. It is also the issuer of ID tokens.
     pub public_url: Arc<str>,
     /// True if `public_url` begins with `https:`.

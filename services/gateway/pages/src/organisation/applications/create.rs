@@ -17,6 +17,7 @@ use kernel::Permission;
 use super::{
     ApplicationForm, audience,
     creator_access::{self, CreatorAccess},
+    example::ExampleButton,
     has_rare_error, lines, list_possible_apis,
     snippets::snippets,
     start_url,
@@ -38,6 +39,8 @@ struct New {
     /// Sent with the form, so that a second click creates no second application.
     request_id: String,
     errors: FormErrors,
+    /// Offered until the organisation has an application.
+    example: Option<ExampleButton>,
 }
 
 /// The page that shows new secrets of an application. Nobody can see them again.
@@ -83,8 +86,18 @@ pub(super) async fn show(
     let errors = FormErrors::default();
     let client_id = String::new();
     let own_access = CreatorAccess::read(&gateway, &person, &tabs, true).await?;
-    let content =
-        New { tabs, typed, own_access, public: false, client_id, others, request_id, errors };
+    let example = ExampleButton::new(&gateway, &id).filter(|_| others.is_empty());
+    let content = New {
+        tabs,
+        typed,
+        own_access,
+        public: false,
+        client_id,
+        others,
+        request_id,
+        errors,
+        example,
+    };
     Ok(page(StatusCode::OK, content))
 }
 
@@ -167,6 +180,16 @@ pub(super) async fn create(
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
     let own_access = CreatorAccess::read(&gateway, &person, &tabs, wants_access).await?;
-    let content = New { tabs, typed, own_access, public, client_id, others, request_id, errors };
+    let content = New {
+        tabs,
+        typed,
+        own_access,
+        public,
+        client_id,
+        others,
+        request_id,
+        errors,
+        example: None,
+    };
     Ok(page(content.errors.status(), content))
 }
