@@ -6,7 +6,7 @@ use std::{collections::HashMap, time::Duration};
 
 use api::notification::v1::{
     AttemptOutcome, ClaimDeliveryRequest, Delivery, DeliveryState, RecordAttemptRequest,
-    RenderMailRequest, RenderMailResponse,
+    RenderMailRequest, RenderMailResponse, TranslatedValue,
 };
 use kernel::{EmailAddress, Time};
 use mail::{Blame, Stage};
@@ -45,6 +45,8 @@ pub(crate) struct MailRequest<'a> {
     pub variables: Vec<(&'a str, String)>,
     /// The variable that names roles, with its value for a template in English.
     pub english_roles: Option<(&'a str, String)>,
+    /// The variables that the last release of the notification service does not know.
+    pub newer_variables: HashMap<String, TranslatedValue>,
     /// The expiry of the link or code in the email, if it has one.
     pub link_end: Option<Time>,
     /// Only invitation emails go in groups.
@@ -96,6 +98,7 @@ struct Attempt {
     locale: String,
     variables: HashMap<String, String>,
     english_variables: HashMap<String, String>,
+    newer_variables: HashMap<String, TranslatedValue>,
     link_end: Option<Time>,
     group: Option<Member>,
 }
@@ -132,6 +135,7 @@ pub(crate) async fn deliver(
         locale,
         variables,
         english_roles,
+        newer_variables,
         link_end,
         group,
     } = request;
@@ -190,6 +194,7 @@ pub(crate) async fn deliver(
         locale: locale.reader,
         variables,
         english_variables,
+        newer_variables,
         link_end,
         group,
     };
@@ -327,6 +332,7 @@ async fn send(
         locale,
         variables,
         english_variables,
+        newer_variables,
         link_end: _,
         group,
     } = attempt;
@@ -336,6 +342,7 @@ async fn send(
         organisation_id: delivery.organisation_id.clone(),
         variables: variables.clone(),
         english_variables: english_variables.clone(),
+        newer_variables: newer_variables.clone(),
         organisation_path: organisation_path.clone(),
         application_id: application_id.clone(),
     };

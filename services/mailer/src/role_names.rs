@@ -1,9 +1,12 @@
 //! Names roles in the language of an email.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
-use api::organisation::v1::Invitation;
-use languages::{Language, Languages};
+use api::{
+    notification::v1::TranslatedValue,
+    organisation::v1::{Invitation, MemberApplication},
+};
+use languages::{ENGLISH, Language, Languages};
 
 /// Internal: characters in a list of roles. A variable takes 2000, and may have two lists and two names.
 const MAX_LIST_CHARS: usize = 700;
@@ -18,6 +21,48 @@ pub(crate) fn of_organisation(display_names: &[String], language: &Language) -> 
 /// Lists roles of an application by their display names.
 pub(crate) fn of_application(display_names: &[String], language: &Language) -> String {
     list(display_names, |name| language.application_role_name(name))
+}
+
+/// Returns the variables from which a template says what an invitation offers.
+///
+/// Nearly everybody has the role `user`, so it is named only if there is no other.
+pub(crate) fn of_offer(
+    invitation: &Invitation,
+    access: Option<&MemberApplication>,
+    languages: &Languages,
+    locale: &str,
+) -> HashMap<String, TranslatedValue> {
+    let offered = &invitation.application_role_display_names;
+    let keys = access.map_or(&[][..], |access| &access.roles);
+    let applies_below = access.is_some_and(|access| !access.roles_applying_below.is_empty());
+    let mut in_application = without_user(keys, offered);
+    let mut at_organisation = without_user(&invitation.roles, &invitation.role_display_names);
+    // The sentence about the organisations below needs the role that it speaks of.
+    if in_application.is_empty() && (at_organisation.is_empty() || applies_below) {
+        in_application.clone_from(offered);
+    }
+    if in_application.is_empty() && at_organisation.is_empty() {
+        at_organisation.clone_from(&invitation.role_display_names);
+    }
+    let translated = |write: &dyn Fn(&Language) -> String| TranslatedValue {
+        text: write(languages.find_or_default(locale)),
+        english: write(languages.find_or_default(ENGLISH)),
+    };
+    let flag = if applies_below { "yes" } else { "" };
+    let variables = [
+        ("application_roles", translated(&|language| of_application(&in_application, language))),
+        ("organisation_roles", translated(&|language| of_organisation(&at_organisation, language))),
+        ("applies_below", translated(&|_| flag.to_owned())),
+    ];
+    variables.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+/// Returns the names of the roles other than `user`. The keys are in the order of the names, if they are known.
+fn without_user(keys: &[String], display_names: &[String]) -> Vec<String> {
+    let is_user =
+        |index: usize| keys.get(index).is_some_and(|key| key.eq_ignore_ascii_case("user"));
+    let others = display_names.iter().enumerate().filter(|(index, _)| !is_user(*index));
+    others.map(|(_, name)| name.clone()).collect()
 }
 
 /// Lists the roles of an invitation. If its email names an application, each list says where it applies.

@@ -6,5 +6,5 @@ pub(crate) mod delivery;
 pub(crate) mod place;
 pub(crate) mod status;
 pub(crate) mod template;
-mod template_variables;
+pub(crate) mod template_variables;
 pub(crate) mod variable;

@@ -23,7 +23,7 @@ mod source;
 #[cfg(test)]
 mod tests;
 mod text;
-mod violation;
+pub(crate) mod violation;
 
 use std::{collections::HashSet, path::PathBuf};
 

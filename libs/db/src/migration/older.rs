@@ -25,6 +25,8 @@ pub enum Feature {
     ConflictDecisions,
     /// The `scope` and `form_post` of an identity provider. 0.5.0 would send the usual request, which that refuses.
     ProviderRequests,
+    /// A customised invitation email with the variables that name its roles apart. 0.5.0 could not fill it.
+    OfferVariables,
 }
 
 impl Feature {
@@ -33,7 +35,9 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::ConflictDecisions | Self::ProviderRequests => Version(0, 6),
+            Self::ConflictDecisions | Self::ProviderRequests | Self::OfferVariables => {
+                Version(0, 6)
+            }
         }
     }
 }

@@ -37,7 +37,7 @@ fn an_answer_has_all_public_fields_in_the_order_of_the_proto() {
             r#""organisation_display_name":"ABC","role_display_names":[],"applications":[],"#,
             r#""last_sign_in_date":null,"has_mfa":null,"updated_at":null,"email_unverified":false,"#,
             r#""role_origins":[],"invitation_diagnosis":null,"#,
-            r#""given_name":"","family_name":"","time_zone":"","attributes":{}}"#
+            r#""given_name":"","family_name":"","time_zone":"","attributes":{},"offered_applications":[]}"#
         )
     );
 }

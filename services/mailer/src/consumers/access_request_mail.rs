@@ -82,6 +82,7 @@ pub(super) async fn access_request_mail(
         locale,
         variables,
         english_roles: Some(("wanted", in_english)),
+        newer_variables: Default::default(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

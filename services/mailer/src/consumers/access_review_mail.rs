@@ -63,6 +63,7 @@ pub(super) async fn access_review_mail(
             ("link", mail.link),
         ],
         english_roles: None,
+        newer_variables: Default::default(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

@@ -85,6 +85,7 @@ pub(super) async fn account_mail(
         locale: MailLocale::new(&mail.locale, ""),
         variables,
         english_roles: None,
+        newer_variables: Default::default(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

@@ -88,6 +88,15 @@ pub(super) async fn invitation_issued(
             locale,
         )
     });
+    let newer_variables = match kind {
+        MailKind::Expired => Default::default(),
+        _ => role_names::of_offer(
+            &invitation,
+            mail.offered_application.as_ref(),
+            mailer.languages,
+            &locale.reader,
+        ),
+    };
     // Until the person enrols, their account has a name that another tenant may have typed.
     let has_own_name = user.status() != UserStatus::Invited && !user.display_name.is_empty();
     let name = if has_own_name { user.display_name } else { invitation.display_name };
@@ -127,6 +136,7 @@ pub(super) async fn invitation_issued(
         locale,
         variables,
         english_roles: (kind != MailKind::Expired).then_some(("roles", english_roles)),
+        newer_variables,
         group: Some(group),
     };
     deliver(mailer, auth, turn, request).await

@@ -95,6 +95,7 @@ pub(super) async fn member_added(
         variables,
         locale,
         english_roles: Some(("roles", english_roles)),
+        newer_variables: Default::default(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

@@ -17,6 +17,14 @@ const fn optional(name: &'static str, kind: Kind) -> Variable {
 const PLATFORM: Variable = optional(PLATFORM_NAME, Kind::Line);
 const ACCOUNT: Variable = optional("account_email", Kind::Line);
 
+const APPLICATION_ROLES: Variable = optional("application_roles", Kind::Line);
+const ORGANISATION_ROLES: Variable = optional("organisation_roles", Kind::Line);
+const APPLIES_BELOW: Variable = optional("applies_below", Kind::Flag);
+
+/// The variables that the last release does not know.
+pub(crate) const NEW_VARIABLES: [Variable; 3] =
+    [APPLICATION_ROLES, ORGANISATION_ROLES, APPLIES_BELOW];
+
 const INVITATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
     required("roles", Kind::Line),
@@ -26,6 +34,9 @@ const INVITATION: &[Variable] = &[
     optional("inviter_name", Kind::Line),
     optional("application_name", Kind::Line),
     optional("personal_message", Kind::Quotation),
+    APPLICATION_ROLES,
+    ORGANISATION_ROLES,
+    APPLIES_BELOW,
 ];
 
 /// A member who has accepted already gets this email, too. Its link then leads to the application, and does not expire.
@@ -38,6 +49,9 @@ const EXISTING: &[Variable] = &[
     optional("inviter_name", Kind::Line),
     optional("application_name", Kind::Line),
     optional("personal_message", Kind::Quotation),
+    APPLICATION_ROLES,
+    ORGANISATION_ROLES,
+    APPLIES_BELOW,
 ];
 
 const RECEIVED: &[Variable] = &[

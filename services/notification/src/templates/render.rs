@@ -1,5 +1,6 @@
 use api::notification::v1::{
     BatchRenderMailsRequest, BatchRenderMailsResponse, RenderMailRequest, RenderMailResponse,
+    TranslatedValue,
 };
 use db::DbErr;
 use kernel::Fields;
@@ -114,11 +115,18 @@ fn parse(
         template,
         locale,
         organisation_id,
-        variables,
+        mut variables,
         organisation_path,
         application_id,
-        english_variables,
+        mut english_variables,
+        newer_variables,
     } = request;
+    for (name, TranslatedValue { text, english }) in newer_variables {
+        if english != text {
+            english_variables.insert(name.clone(), english);
+        }
+        variables.insert(name, text);
+    }
     let mut fields = Fields::default();
     let key = fields.read("template", TemplateKey::parse(&template));
     let locale = if locale.is_empty() { notification.engine.default_tag() } else { &locale };
@@ -310,6 +318,13 @@ mod tests {
         page
     }
 
+    /// Returns the variables that an email shows if it gets all. An invitation has `roles` only in reserve.
+    fn shown_variables(template: Template) -> impl Iterator<Item = &'static Variable> {
+        let all = template.variables();
+        let names_roles_apart = all.iter().any(|variable| variable.name == "application_roles");
+        all.iter().filter(move |variable| !(names_roles_apart && variable.name == "roles"))
+    }
+
     async fn a_mail_shows_every_variable_in_both_parts(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         for (template, request) in requests() {
@@ -324,7 +339,7 @@ mod tests {
             for link in links {
                 assert!(text.lines().any(|line| line == link), "a line of its own: {text}");
             }
-            for variable in template.variables() {
+            for variable in shown_variables(template) {
                 let expected = match (variable.name, locale.as_str()) {
                     ("begins_at", "en") => "2 June 2026, 12:00 UTC",
                     ("begins_at", _) => "02.06.2026, 12:00 Uhr (UTC)",
@@ -342,6 +357,8 @@ mod tests {
                     ("undecidable", _) => "Noch kann niemand",
                     ("confirms_address", "en") => "is not confirmed yet",
                     ("confirms_address", _) => "noch nicht bestätigt",
+                    ("applies_below", "en") => "also applies in all sub-organisations",
+                    ("applies_below", _) => "gilt auch in allen Unterorganisationen",
                     ("moved", "en") => "You have been moved",
                     ("moved", _) => "hierher versetzt",
                     ("added", "en") => "was added",
@@ -391,7 +408,7 @@ mod tests {
         });
         let mail = render(&fixture, request).await;
         assert_eq!(mail.subject, "You are invited to ABC Holdings");
-        let begins = "You are invited to ABC Holdings\n\nHello,\n\nYou are invited to join ABC Holdings.\n\
+        let begins = "You are invited to ABC Holdings\n\nHello,\n\nYou are invited to join ABC Holdings.\n\n\
              Your role: Teacher, Approver\n\nTo accept, open this link.";
         assert!(mail.text.starts_with(begins), "{}", mail.text);
     }
@@ -474,7 +491,7 @@ mod tests {
         let mut attacks = ATTACKS.into_iter().cycle();
         for (template, request) in requests() {
             let harmless = read(&render(&fixture, request.clone()).await.html);
-            for variable in template.variables() {
+            for variable in shown_variables(template) {
                 for attack in attacks.by_ref().take(testkit::size(3, ATTACKS.len())) {
                     let given = match variable.kind {
                         Kind::Line => attack.to_owned(),

@@ -1,3 +1,4 @@
+pub(crate) mod access;
 pub(super) mod privilege;
 mod role_meaning;
 

@@ -15,7 +15,7 @@ use sea_orm::{
 };
 
 use self::{
-    query::Query,
+    query::{Query, find_role},
     row::{LAST_NAME, Row, as_membership},
 };
 use crate::{
@@ -29,7 +29,7 @@ use crate::{
     entity::{
         application_access, invitation, invitation_word, membership, membership_role,
         organisation::{self, PLATFORM},
-        people_count, person, reach, role,
+        people_count, person, reach,
     },
     error::Error,
     foundation::call::Call,
@@ -174,9 +174,15 @@ pub(crate) async fn list(
         true => row::diagnoses(service, database, &page.rows, now).await?.into_iter(),
         false => Vec::new().into_iter(),
     };
+    let mut offered = match show_applications {
+        true => row::offered_applications(database, &page.rows).await?.into_iter(),
+        false => Vec::new().into_iter(),
+    };
     let shown = page.rows.into_iter().filter_map(|row| match row {
         Row::Member(_) => members.next(),
-        Row::Invited(invitation) => Some(as_membership(*invitation, diagnoses.next())),
+        Row::Invited(invitation) => {
+            Some(as_membership(*invitation, diagnoses.next(), offered.next().flatten()))
+        }
     });
     let mut memberships: Vec<_> = shown.collect();
     let mut approval_organisation_ids = Vec::new();
@@ -198,16 +204,6 @@ pub(crate) async fn list(
         people,
         approval_organisation_ids,
     })
-}
-
-async fn find_role(
-    connection: &db::Connection,
-    organisation: Uuid,
-    key: &RoleKey,
-    fields: &mut Fields,
-) -> Result<Option<Role>, DbErr> {
-    let found = role::find_one(connection, role::assignable_at(organisation), key).await?;
-    Ok(fields.read("role", found.ok_or(Malformed("a role that can be granted here"))))
 }
 
 /// The filter of the list.

@@ -201,7 +201,7 @@ answering!(MembershipService as services {
     create_membership(CreateMembershipRequest) -> CreateMembershipResponse =
         CreateMembershipResponse { membership: membership() };
     get_membership(GetMembershipRequest) -> GetMembershipResponse =
-        GetMembershipResponse {
+        GetMembershipResponse { factor_reset_requested_at: None,
             membership: services.member().or_else(membership),
             creator_access: Default::default(),
             allowed_changes: Some(AllowedMembershipChanges {

@@ -34,6 +34,10 @@ pub(super) async fn describe(
         passwordless: progress.is_passwordless,
         email_unverified: user.is_email_unverified,
         offers_new_account: unverified_addresses::offers_new_account(challenge, step),
+        reset_due_at: user
+            .reset_due_at
+            .filter(|_| matches!(step, Step::Code(_) | Step::Strong))
+            .map(api::timestamp),
         help_text: demands.help_text.clone(),
         demanded_by: demanded_by(demands, challenge, step).unwrap_or_default(),
         ..Default::default()

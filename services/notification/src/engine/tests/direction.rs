@@ -13,7 +13,7 @@ fn invitation(name: &'static str, value: Value) -> Rendered {
 fn a_name_is_isolated_in_each_part_of_a_mail() {
     let mail = invitation("organisation_name", Value::Line("בית (2)".to_owned()));
     assert_eq!(mail.subject, "Grace Hopper invites you to \u{2068}בית (2)\u{2069}");
-    assert!(mail.text.contains("join \u{2068}בית (2)\u{2069} to use"), "{}", mail.text);
+    assert!(mail.text.contains("at \u{2068}בית (2)\u{2069} as"), "{}", mail.text);
     assert!(mail.html.contains("<strong><bdi>בית (2)</bdi></strong>"), "{}", mail.html);
 }
 

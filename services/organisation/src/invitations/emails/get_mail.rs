@@ -15,10 +15,11 @@ use crate::{
         application::admits_invitee,
         invitation::{self, InvitationDetails, State},
         organisation::{self, PLATFORM},
-        role, root_deletion,
+        root_deletion,
     },
     error::Error,
     foundation::call::Call,
+    invitations::offer::access::OfferedAccess,
 };
 
 /// Returns the contents of an invitation's email.
@@ -80,8 +81,8 @@ async fn find_all(
     let found = InvitationDetails::find_all(database, mails.iter().map(|mail| mail.id)).await?;
     let rows: Vec<_> = found.iter().map(|it| it.invitation.clone()).collect();
     let roles = invitation::find_roles(database, &rows).await?;
-    let application_roles = invitation::find_application_roles(database, &rows).await?;
-    let default_roles = find_default_roles(database, &found).await?;
+    let applications = found.iter().filter_map(|details| details.application.as_ref());
+    let offered = OfferedAccess::read(database, &rows, applications.collect()).await?;
     let places: BTreeSet<_> = rows.iter().map(|it| it.organisation_id).collect();
     let chains = organisation::chains(database, places).await?;
     let now = service.clock.now();
@@ -113,15 +114,12 @@ async fn find_all(
         };
         let at = invitation.organisation_id;
         let role_display_names = roles.names(at, invitation.roles.split_whitespace());
-        let keys = invitation.application_roles.split_whitespace();
-        let application_role_display_names = match application {
-            None => Vec::new(),
-            Some(it) if it.assign_on_invite && invitation.application_roles.is_empty() => {
-                let default = default_roles.iter().filter(|role| role.id == it.default_role_id);
-                default.map(|role| role.display_name.clone()).collect()
-            }
-            Some(it) => application_roles.names(it.id, keys),
-        };
+        let offered_application =
+            application.as_ref().and_then(|application| offered.of(invitation, application));
+        let application_role_display_names = offered_application
+            .iter()
+            .flat_map(|access| access.role_display_names.clone())
+            .collect();
         let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
         let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
@@ -145,23 +143,10 @@ async fn find_all(
                 ..invitation.clone().into_proto(now)
             }),
             application_display_name: application_name.unwrap_or_default(),
+            offered_application,
         })
     };
     Ok(mails.iter().map(answer).collect())
-}
-
-/// Finds the roles that applications assign on invitation, with one query if there are any.
-async fn find_default_roles(
-    connection: &db::Connection,
-    invitations: &[InvitationDetails],
-) -> Result<Vec<role::Model>, DbErr> {
-    let applications = invitations.iter().filter_map(|it| it.application.as_ref());
-    let ids: BTreeSet<_> =
-        applications.filter(|it| it.assign_on_invite).map(|it| it.default_role_id).collect();
-    if ids.is_empty() {
-        return Ok(Vec::new());
-    }
-    db::by_keys::<role::Entity, _>(connection, &[role::Column::Id], ids).all(connection).await
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use api::organisation::v1::{
 use kernel::Uuid;
 use sea_orm::{QueryOrder as _, QuerySelect as _};
 
-use super::{parse_own_or_other_key, view, who_may_change::Rules};
+use super::{history, parse_own_or_other_key, view, who_may_change::Rules};
 use crate::{
     Organisations,
     directory_groups::groups::origins,
@@ -97,7 +97,12 @@ async fn allowed_changes(
         }
         _ => SelfGrant::Inactive,
     };
+    let requested_at = match rights.allow(Permission::MembersUpdate) {
+        true => history::last_reset_request(database, subject, organisation, rules.now).await?,
+        false => None,
+    };
     Ok(GetMembershipResponse {
+        factor_reset_requested_at: requested_at.map(api::timestamp),
         membership: None,
         allowed_changes: Some(allowed),
         creator_access: creator_access.into(),

@@ -1,9 +1,10 @@
-//! A view of the audit log: when memberships were suspended or ended. It decides nothing, and retention empties it.
+//! A view of the audit log: when memberships were suspended or ended, and when an MFA reset was requested. It decides
+//! nothing, and retention empties it.
 
 use api::organisation::v1::{Membership, MembershipState};
 use kernel::{
-    AuditAction::{MembersEnd, MembersRemove, MembersSuspend},
-    AuditReason,
+    AuditAction::{MembersEnd, MembersRemove, MembersRequestFactorReset, MembersSuspend},
+    AuditReason, Duration, Time,
 };
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
@@ -15,6 +16,9 @@ use crate::entity::{
 
 /// Ended memberships that are listed for one person.
 const MAX_ENDED_MEMBERSHIPS: u64 = 20;
+
+/// Time for which a member's page shows that their MFA reset was requested.
+const RESET_REQUEST_SHOWN_FOR: Duration = Duration::days(14);
 
 /// The column with the organisation of an ended membership.
 pub(crate) const ORGANISATION: Record = Record::OrganisationId;
@@ -79,4 +83,23 @@ pub(super) async fn suspended_at(
         .filter(Record::Action.eq(MembersSuspend.as_str()))
         .filter(Record::Refusal.eq(""));
     Ok(records.order_by_desc(Record::Id).one(connection).await?.map(|record| record.at))
+}
+
+/// Returns when an organisation last asked for a member's reset.
+///
+/// The audit log has this for every request. The identity service knows only those about people with a factor.
+pub(super) async fn last_reset_request(
+    connection: &db::Connection,
+    member: Uuid,
+    organisation: Uuid,
+    now: Time,
+) -> Result<Option<Time>, db::DbErr> {
+    let newest = audit_record::Entity::find()
+        .filter(Record::TargetId.eq(member))
+        .filter(Record::OrganisationId.eq(organisation))
+        .filter(Record::Action.eq(MembersRequestFactorReset.as_str()))
+        .filter(Record::Refusal.eq(""))
+        .filter(Record::At.gt(now - RESET_REQUEST_SHOWN_FOR))
+        .order_by_desc(Record::Id);
+    Ok(newest.one(connection).await?.map(|record| record.at))
 }

@@ -155,6 +155,7 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         suspended_at: _,
         role_display_names: _,
         applications: _,
+        offered_applications: _,
         last_sign_in_date: _,
         has_mfa: _,
         email_unverified: _,

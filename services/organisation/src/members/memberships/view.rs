@@ -75,6 +75,7 @@ pub(crate) async fn build_protos(
             time_zone: String::new(),
             suspended_at: None,
             applications: Vec::new(),
+            offered_applications: Vec::new(),
             role_origins: Vec::new(),
             invitation_diagnosis: 0,
             last_sign_in_date: signed_in_on

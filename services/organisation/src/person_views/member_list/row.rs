@@ -1,11 +1,11 @@
-use api::organisation::v1::{Membership, MembershipState};
+use api::organisation::v1::{MemberApplication, Membership, MembershipState};
 use kernel::{Time, Uuid};
 
 use crate::{
     Organisations,
     domain::{invitation_policy::InvitationPolicy, validity::Validity},
-    entity::{invitation, membership, organisation},
-    invitations::answers::acceptance,
+    entity::{application, invitation, membership, organisation},
+    invitations::{answers::acceptance, offer::access::OfferedAccess},
 };
 
 /// The name of the order by last name.
@@ -64,10 +64,15 @@ pub(super) fn invitation_key(order: &str) -> invitation::Column {
 }
 
 /// Converts an invitation to the membership that it offers.
-pub(super) fn as_membership(invitation: invitation::Model, diagnosis: Option<i32>) -> Membership {
+pub(super) fn as_membership(
+    invitation: invitation::Model,
+    diagnosis: Option<i32>,
+    offered: Option<MemberApplication>,
+) -> Membership {
     let Validity { valid_from, expires_at } = invitation.validity();
     Membership {
         invitation_diagnosis: diagnosis.unwrap_or_default(),
+        offered_applications: Vec::from_iter(offered),
         organisation_id: invitation.organisation_id.to_string(),
         user_id: invitation.invitee_id.to_string(),
         email: invitation.email,
@@ -89,13 +94,32 @@ pub(super) async fn diagnoses(
     rows: &[Row],
     now: Time,
 ) -> Result<Vec<i32>, db::DbErr> {
+    let evaluated =
+        acceptance::build_protos(service, connection, invitations(rows), None, now).await?;
+    Ok(evaluated.into_iter().map(|it| it.diagnosis).collect())
+}
+
+/// Returns the access that each invitation among these rows offers, in their order.
+pub(super) async fn offered_applications(
+    connection: &db::Connection,
+    rows: &[Row],
+) -> Result<Vec<Option<MemberApplication>>, db::DbErr> {
+    let invitations = invitations(rows);
+    let place = |row: &invitation::Model| Some((row.organisation_id, row.application_id?));
+    let places = Vec::from_iter(invitations.iter().filter_map(place));
+    let usable = application::find_usable_at_each(connection, &places).await?;
+    let applications = usable.values().map(|usable| &usable.application).collect();
+    let offered = OfferedAccess::read(connection, &invitations, applications).await?;
+    let access = |row| offered.of(row, &usable.get(&place(row)?)?.application);
+    Ok(invitations.iter().map(access).collect())
+}
+
+fn invitations(rows: &[Row]) -> Vec<invitation::Model> {
     let invitations = rows.iter().filter_map(|row| match row {
         Row::Invited(invitation) => Some((**invitation).clone()),
         Row::Member(_) => None,
     });
-    let invitations = Vec::from_iter(invitations);
-    let evaluated = acceptance::build_protos(service, connection, invitations, None, now).await?;
-    Ok(evaluated.into_iter().map(|it| it.diagnosis).collect())
+    invitations.collect()
 }
 
 /// Returns those of the rows' organisations that require approvals.

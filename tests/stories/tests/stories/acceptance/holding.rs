@@ -74,7 +74,7 @@ async fn creating_an_invitation(inviter: &Client, organisation: &str) -> String 
 /// The invitee "is informed of their designated role", and accepts by the link or, with an account, by `PATCH`.
 async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &str) {
     let email = "invitee@example.com";
-    example.email(email, "Member in the organisation ABC Shipping").await;
+    example.email(email, ", at ABC Shipping.").await;
     let mut window = example.open(&example.link(email, 1).await).await;
     assert_eq!(inviter.state_of(invitation).await, "pending", "opening consumes nothing");
     assert_eq!(example.emails(email).await.len(), 1);
@@ -103,7 +103,7 @@ async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &s
 
     // Sent with a person's own token, the same request names no application, and gives no access to one.
     let id = creating_an_invitation(inviter, example.id("organisations.retail")).await;
-    assert!(example.email(email, "ABC Retail").await.contains("Your role: Member"));
+    assert!(example.email(email, "ABC Retail").await.contains("ABC Retail as Member."));
     let answer = invitee.set_state(&id, "accepted").await.expect(200);
     assert_eq!([&answer["id"], &answer["status"]], [id.as_str(), "accepted"]);
     window.open("/example").await;

@@ -50,7 +50,7 @@ async fn a_user_invites_within_the_application(example: &Example, mary: &mut Win
     assert_eq!(example.open(&mistaken).await.status, 410);
 
     mary.submit("Invite", &[("email", SOPHIE)]).await;
-    example.email(SOPHIE, "Your role: End user").await;
+    example.email(SOPHIE, " as End user.").await;
     mary.submit("Resend", &[]).await;
     let mut sophie = example.open(&example.link(SOPHIE, 2).await).await;
     sophie.enrol("Accept and join").await;
