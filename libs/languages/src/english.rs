@@ -23,6 +23,7 @@ pub(crate) const RETIRED: &[&str] = &[
     "applies-below.upgrade",
     "attributes.upgrade",
     "directory-upgrade",
+    "invite-application-roles",
     "invited-address",
     "join-about",
     "join-organisation-roles",

@@ -6,10 +6,18 @@ use api::organisation::v1::{
     Organisation, OwnApplication,
 };
 use askama::Template;
-use axum::{Extension, Router, extract::State, http::StatusCode, response::Response};
+use axum::{
+    Extension, Router,
+    extract::State,
+    http::{HeaderMap, StatusCode},
+    response::Response,
+};
 use gateway_web::{
     http::{
-        clients::Gateway, input::Query, problem::Problem, routing::get,
+        clients::Gateway,
+        input::Query,
+        problem::Problem,
+        routing::{get, post},
         security_headers::allow_redirects,
     },
     offer::Offer,
@@ -31,7 +39,7 @@ use crate::{
 };
 
 pub(crate) fn routes() -> Router<Gateway> {
-    Router::new().route("/", get(home))
+    Router::new().route("/", get(home)).route("/checklist/dismiss", post(checklist::dismiss))
 }
 
 /// The start page of a signed-in person.
@@ -70,6 +78,7 @@ async fn home(
     State(gateway): State<Gateway>,
     Session(session): Session,
     weak: Option<Extension<WeakSession>>,
+    headers: HeaderMap,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let has_mailbox = gateway.has_mailbox;
@@ -103,7 +112,12 @@ async fn home(
     let decision_buttons =
         DecisionButtons::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
     let (checklist, attention) = tokio::join!(
-        checklist::read(&gateway, &person, &own.organisations, invite.is_some()),
+        async {
+            if checklist::is_dismissed(&gateway, &headers) {
+                return Ok(Vec::new());
+            }
+            checklist::read(&gateway, &person, &own.organisations, invite.is_some()).await
+        },
         Attention::read(&gateway, &person, &own.organisations),
     );
     let checklist = checklist?;

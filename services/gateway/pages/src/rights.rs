@@ -3,8 +3,9 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::{
-    BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, MemberApplication,
-    Organisation, OrganisationName, ReservedRole, Role,
+    BatchCheckPermissionsRequest, CheckPermissionRequest, ListOrganisationsRequest,
+    ListOrganisationsResponse, ListRolesRequest, MemberApplication, Organisation, OrganisationName,
+    ReservedRole, Role,
 };
 use kernel::Permission;
 use service::Auth;
@@ -64,6 +65,37 @@ pub(crate) async fn highest_with(
     let highest = path.iter().find(|it| !denied.contains(&it.id)).cloned();
     Ok(highest
         .unwrap_or_else(|| OrganisationName { id: id.clone(), display_name: display_name.clone() }))
+}
+
+/// Lists the organisations other than this one at which the reader has a permission.
+pub(crate) async fn list_others_with(
+    gateway: &Gateway,
+    person: &Auth,
+    permission: Permission,
+    here: &Organisation,
+    query: &str,
+    page_size: u8,
+) -> Result<ListOrganisationsResponse, Status> {
+    let top = highest_with(gateway, person, permission, here).await?;
+    // A reader with several tenants sees the others only by searching.
+    let is_below_top = query.is_empty() && (top.id != here.id || here.root);
+    let request = ListOrganisationsRequest {
+        parent_id: if is_below_top { top.id.clone() } else { String::new() },
+        recursive: true,
+        page_size: page_size.into(),
+        query: query.to_owned(),
+        order_by: "display_name".to_owned(),
+        permission: permission.as_str().to_owned(),
+        ..Default::default()
+    };
+    let mut listed =
+        gateway.organisations(person.clone()).list_organisations(request).await?.into_inner();
+    if is_below_top {
+        let top = Organisation { id: top.id, display_name: top.display_name, ..Default::default() };
+        listed.organisations.insert(0, top);
+    }
+    listed.organisations.retain(|other| other.id != here.id);
+    Ok(listed)
 }
 
 /// Roles of one organisation or application that pages offer.

@@ -1,4 +1,6 @@
-//! The one search for people, organisations and applications, which the navbar of every page has.
+//! The one search for people, organisations, applications and pages, which the navbar of every page has.
+
+mod pages;
 
 use std::collections::HashSet;
 
@@ -44,6 +46,9 @@ const MAX_SEARCH_RESULTS: i32 = 20;
 #[template(path = "search.html")]
 struct SearchResults {
     query: String,
+    /// The id of the organisation whose pages are searched. May be empty.
+    organisation: String,
+    pages: Vec<pages::FoundPage>,
     people: Vec<Membership>,
     /// The pending requests of people who are not among `people`.
     approvals: Vec<AccessRequest>,
@@ -141,6 +146,24 @@ impl SearchResults {
         }));
     }
 
+    /// Returns the path or URL of each match.
+    fn links(&self) -> Vec<String> {
+        let mut links = Vec::from_iter(self.pages.iter().map(|page| page.path.clone()));
+        links.extend(self.people.iter().map(|member| self.path(member)));
+        links.extend(
+            self.approvals.iter().map(|request| format!("/access-requests/{}", request.id)),
+        );
+        links.extend(self.organisations.iter().map(|found| format!("/organisations/{}", found.id)));
+        links.extend(self.applications.iter().map(|application| application.link.clone()));
+        links
+    }
+
+    /// Returns the path of a single match. A search never leaves Usher by itself.
+    fn only_match(&self) -> Option<String> {
+        let [link] = self.links().try_into().ok()?;
+        link.starts_with('/').then_some(link)
+    }
+
     /// Returns the path of a person's page for staff. For others, that of the member or of the invitation.
     fn path(&self, member: &Membership) -> String {
         let Membership { organisation_id, user_id, invitation_id, .. } = member;
@@ -154,8 +177,10 @@ impl SearchResults {
     }
 }
 
-/// `GET /search?query=`: finds members, people who are invited or await approval, organisations and applications,
-/// wherever the person may see them. Staff find every account. A single match leads to its page (303).
+/// `GET /search?query=&organisation=&stay=`: finds members, people who are invited or await approval, organisations
+/// and applications, wherever the person may see them, and the pages of one organisation. Staff find every account.
+///
+/// Without `stay`, a single match leads to its page (303).
 ///
 /// Errors: 303 to the sign-in page without a session.
 async fn search(
@@ -164,9 +189,14 @@ async fn search(
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let query: String = parameters.text("query").trim().chars().take(200).collect();
+    let organisation = parameters.text("organisation");
+    let stays = !parameters.text("stay").is_empty();
     ensure_valid([parameters.fields])?;
     if kernel::search_terms(&query).is_empty() {
-        return Ok(page(StatusCode::OK, SearchResults { query, ..SearchResults::default() }));
+        return Ok(page(
+            StatusCode::OK,
+            SearchResults { query, organisation, ..SearchResults::default() },
+        ));
     }
     let of_people = ListMembershipsRequest {
         query: query.clone(),
@@ -184,13 +214,16 @@ async fn search(
     };
     let mut memberships = gateway.memberships(person.clone());
     let mut organisations = gateway.organisations(person.clone());
-    let (people, places, is_staff) = tokio::try_join!(
+    let (pages, people, places, is_staff) = tokio::try_join!(
+        async { Ok(pages::find(&gateway, &person, &organisation, &query).await) },
         async { Ok(memberships.list_memberships(of_people).await?.into_inner()) },
         async { Ok(organisations.list_organisations(of_organisations).await?.into_inner()) },
         gateway.allows_at_platform(person.clone(), Permission::UsersSupport),
     )?;
     let mut found = SearchResults {
         query: query.clone(),
+        organisation,
+        pages,
         people: people.memberships,
         organisations: places.organisations,
         has_more: !people.next_page_token.is_empty() || !places.next_page_token.is_empty(),
@@ -218,18 +251,8 @@ async fn search(
     } else {
         found.add_approvals(&gateway, person).await?;
     }
-    Ok(match (&*found.people, &*found.organisations, &*found.approvals, &*found.applications) {
-        ([only], [], [], []) => Redirect::to(&found.path(only)).into_response(),
-        ([], [only], [], []) => {
-            Redirect::to(&format!("/organisations/{}", only.id)).into_response()
-        }
-        ([], [], [only], []) => {
-            Redirect::to(&format!("/access-requests/{}", only.id)).into_response()
-        }
-        // A search never leaves Usher by itself.
-        ([], [], [], [only]) if only.link.starts_with('/') => {
-            Redirect::to(&only.link).into_response()
-        }
-        _ => page(StatusCode::OK, found),
+    Ok(match found.only_match().filter(|_| !stays) {
+        Some(path) => Redirect::to(&path).into_response(),
+        None => page(StatusCode::OK, found),
     })
 }

@@ -216,9 +216,9 @@ impl Tabs {
         }
     }
 
-    /// Returns the path of the current tab, if the person may use it.
-    fn tab_path(&self) -> Option<String> {
-        self.visible().find(|tab| tab.name == self.tab).map(|tab| self.href(tab))
+    /// Returns the path of a tab, if the person may use it.
+    pub fn tab_path(&self, name: &str) -> Option<String> {
+        self.visible().find(|tab| tab.name == name).map(|tab| self.href(tab))
     }
 
     fn place(&self) -> Place {
@@ -235,6 +235,8 @@ impl Tabs {
             id: organisation.id.clone(),
             parent_id: organisation.parent_id.clone(),
             name: organisation.display_name.clone(),
+            above: organisation.path.clone(),
+            tab: if self.is_platform || self.tab == "overview" { "" } else { self.tab },
             has_below: self.has_below(),
             may_create_below: organisation.can_have_sub_organisations
                 && self.may(OrganisationsCreate),
@@ -242,12 +244,25 @@ impl Tabs {
         }
     }
 
+    /// Reads the tabs for a page of the organisation, which gets its appearance and its sidebar.
     pub async fn read(
         gateway: &Gateway,
         person: &Auth,
         id: &str,
         tab: &'static str,
     ) -> Result<Self, Status> {
+        let mut tabs = Self::fetch(gateway, person, id).await?;
+        set_appearance(tabs.organisation.effective_appearance.clone());
+        // People who may not see the members get their own roles at that path.
+        if tab != "members" || tabs.is_platform || tabs.may(MembersRead) {
+            tabs.tab = tab;
+        }
+        let may_decide = tabs.may(RequestsRead) && tabs.may(RequestsDecide);
+        navbar::change(|calls| calls.enter(tabs.place(), may_decide));
+        Ok(tabs)
+    }
+
+    pub async fn fetch(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Status> {
         let mut organisations = gateway.organisations(person.clone());
         let mut permissions = gateway.permissions(person.clone());
         let own = ListSubjectPermissionsRequest {
@@ -260,7 +275,6 @@ impl Tabs {
         )?;
         let organisation = organisation.into_inner().organisation;
         let mut organisation = organisation.ok_or_else(|| Status::internal("no organisation"))?;
-        set_appearance(organisation.effective_appearance.clone());
         let permissions = own.into_inner().permissions;
         let is_platform = *id == kernel::Uuid::nil().to_string();
         if is_platform {
@@ -268,14 +282,7 @@ impl Tabs {
             organisation.display_name = translate("platform");
         }
         let is_platform_owner = is_platform && user().is_some_and(|user| user.is_platform_owner);
-        let mut tabs = Self { organisation, tab, permissions, is_platform, is_platform_owner };
-        // People who may not see the members get their own roles at that path.
-        if tab == "members" && !is_platform && !tabs.may(MembersRead) {
-            tabs.tab = "overview";
-        }
-        let may_decide = tabs.may(RequestsRead) && tabs.may(RequestsDecide);
-        navbar::change(|calls| calls.enter(tabs.place(), may_decide));
-        Ok(tabs)
+        Ok(Self { organisation, tab: "overview", permissions, is_platform, is_platform_owner })
     }
 
     /// Returns the main action of the tab's list, which stands beside the title.

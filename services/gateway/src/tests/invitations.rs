@@ -24,7 +24,7 @@ async fn the_form_has_a_request_id_the_default_role_and_what_each_role_allows() 
     page.says("value=\"user\" checked");
     page.does_not_say("value=\"teacher\" checked");
     page.says("Allows nothing in Usher itself.");
-    page.says("<option value=\"a1\">");
+    page.says("name=\"application\" value=\"a1\">");
     page.does_not_say("<details open>");
     let other = browse_signed_in(&double.gateway, "/invite/o1").await;
     assert_ne!(page.text, other.text, "each form has its own request id");
@@ -183,7 +183,7 @@ async fn an_error_is_shown_at_its_field_and_the_typed_text_stays() {
         page.says(kept);
     }
     page.says("value=\"teacher\" checked");
-    page.says("<option value=\"a1\" selected>");
+    page.says("name=\"application\" value=\"a1\" checked>");
     page.says("<details open>");
 }
 

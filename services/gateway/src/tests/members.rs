@@ -65,7 +65,7 @@ async fn the_list_shows_and_filters_by_sign_in_and_two_step_verification() {
         let page = browse_signed_in(&double.gateway, &path).await;
         let request = double.last_request::<ListMembershipsRequest>();
         assert_eq!((request.inactive_days, request.without_mfa), sent);
-        page.says("28 May 2024<span class=\"hint\">No authenticator app or passkey</span>");
+        page.says("28 May 2024<span class=\"factor\" title=\"No authenticator app or passkey\">");
     }
 }
 

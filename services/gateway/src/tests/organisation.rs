@@ -44,7 +44,7 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
         page.says("equests</span> <span class=\"count todo\">3</span></a>");
         assert_eq!(page.text.matches("equests</span>").count(), 1, "{path}");
         let current = if path == "/organisations/o1" { " aria-current=\"true\"" } else { "" };
-        page.says(&format!("<li><a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
+        page.says(&format!("<a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
     }
     // A form that is shown again has the navbar too.
     let mut fields = kernel::Fields::default();

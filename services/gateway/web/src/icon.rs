@@ -1,6 +1,6 @@
 //! Icons. They are inline SVG, so that they have the colour of the text beside them.
 
-const SHAPES: [(&str, &str); 26] = [
+const SHAPES: [(&str, &str); 27] = [
     ("alert", r#"<path d="M8 2.2 14.3 13.3H1.7zM8 6.5v3M8 11.4v.1"/>"#),
     (
         "apps",
@@ -25,6 +25,7 @@ const SHAPES: [(&str, &str); 26] = [
         r#"<rect x="1.8" y="3.2" width="12.4" height="9.6" rx="2"/><path d="m2.5 5 5.5 3.8L13.5 5"/>"#,
     ),
     ("menu", r#"<path d="M2.3 4h11.4M2.3 8h11.4M2.3 12h11.4"/>"#),
+    ("minus", r#"<circle cx="8" cy="8" r="6.2"/><path d="M5.3 8h5.4"/>"#),
     (
         "more",
         r#"<circle cx="3.3" cy="8" r="0.6"/><circle cx="8" cy="8" r="0.6"/><circle cx="12.7" cy="8" r="0.6"/>"#,

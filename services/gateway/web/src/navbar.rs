@@ -7,7 +7,7 @@ use std::{cell::RefCell, sync::PoisonError};
 
 use api::organisation::v1::{
     AccessRequestState, InvitationState, ListAccessRequestsRequest, ListInvitationsRequest,
-    ListOrganisationsRequest, Organisation,
+    ListOrganisationsRequest, Organisation, OrganisationName,
 };
 use askama::Template;
 use axum::http::Uri;
@@ -61,10 +61,24 @@ pub struct Place {
     pub id: String,
     pub parent_id: String,
     pub name: String,
+    /// The organisations above it that the person may see, the highest first.
+    pub above: Vec<OrganisationName>,
+    /// The name of the tab that stays open at another organisation. Empty for the first one.
+    pub tab: &'static str,
     /// True if its lists include sub-organisations.
     pub has_below: bool,
     pub may_create_below: bool,
     pub links: Vec<Link>,
+}
+
+impl Place {
+    /// Returns the path that opens the current tab at another organisation.
+    fn path_at(&self, organisation: &str) -> String {
+        match self.tab {
+            "" => format!("/organisations/{organisation}"),
+            tab => format!("/organisations/{organisation}?tab={tab}"),
+        }
+    }
 }
 
 pub struct Link {

@@ -68,11 +68,14 @@ pub fn application_roles(invitation: &Invitation) -> &[String] {
     }
 }
 
-/// Says which roles the invitee gets in the application with this name, as markup. Empty if there are none.
+/// Says which roles the invitee gets in the application with this name, as markup. Empty without access.
 pub fn access(invitation: &Invitation, application: &str) -> String {
     let roles = application_roles(invitation);
-    if roles.is_empty() || application.is_empty() {
+    if application.is_empty() || invitation.gives_no_access {
         return String::new();
+    }
+    if roles.is_empty() {
+        return markup_with("join-application", 1, &[("application", application)]);
     }
     let names = application_role_list(roles);
     markup_with("join-access", roles.len(), &[("roles", &names), ("application", application)])

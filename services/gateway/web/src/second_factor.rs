@@ -8,12 +8,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 
 use crate::{
     form_rejection::FormRejection,
-    http::{
-        clients::Gateway,
-        cookies,
-        problem::Problem,
-        security_headers::{allow_calls, allow_script},
-    },
+    http::{clients::Gateway, cookies, problem::Problem, security_headers::allow_script},
     language::translate_count,
     session::path_with_next,
 };
@@ -44,7 +39,7 @@ impl CodesLeft {
 
 /// Lets a page run [`SCRIPT`].
 pub fn allow_passkeys(page: Response) -> Response {
-    allow_calls(allow_script(page, SCRIPT))
+    allow_script(page, SCRIPT)
 }
 
 /// Returns the token of the challenge that a refusal names.

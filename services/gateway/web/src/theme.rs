@@ -55,7 +55,10 @@ async fn style() -> impl IntoResponse {
 /// `GET /assets/enhance.js`: the script of all pages. They work without it.
 async fn script() -> impl IntoResponse {
     let headers = [(CONTENT_TYPE, "text/javascript; charset=utf-8"), (CACHE_CONTROL, FOR_AN_HOUR)];
-    (headers, include_str!("../../assets/enhance.js"))
+    (
+        headers,
+        concat!(include_str!("../../assets/enhance.js"), include_str!("../../assets/console.js")),
+    )
 }
 
 /// `GET /assets/colours/1f4f8f.css`: the style sheet for one colour. Pages may have no inline styles.

@@ -28,6 +28,12 @@ pub fn said_in(message: &str, at: &Option<Timestamp>, zone: TimeZone) -> String 
         .unwrap_or_default()
 }
 
+/// Returns a message with the variable `time`, which has the date and the time of day, as markup.
+pub fn exactly(message: &str, at: &Option<Timestamp>) -> String {
+    let say = |at: Time| translate_with(message, "time", &language::date_and_time(&at));
+    moment(*at).map(|at| element(&at, &say(at))).unwrap_or_default()
+}
+
 /// Returns a time such as "3 days ago", as markup. Its title is the exact time.
 pub fn near(at: &Option<Timestamp>) -> String {
     moment(*at)

@@ -196,8 +196,13 @@ impl Browser {
 
     /// Presses Escape.
     pub async fn escape(&self) {
+        self.type_keys(&Key::Escape).await;
+    }
+
+    /// Types wherever the focus is.
+    pub async fn type_keys(&self, keys: &str) {
         let focused = self.client.active_element().await.expect("the focus");
-        focused.send_keys(&Key::Escape.to_string()).await.expect("Escape");
+        focused.send_keys(keys).await.expect(keys);
     }
 
     /// Chooses a file for the field with this name.

@@ -64,7 +64,7 @@ async fn an_invitation_takes_days_and_the_list_shows_the_last() {
     let invite = async |email: &str, begins: &str, ends: &str| {
         browser.open(&form).await;
         browser.fill("email", email).await;
-        browser.choose("application", "None").await;
+        browser.choose_option("None").await;
         browser.press("First and last day").await;
         browser.value(&format!("[begins.value = '{begins}', ends.value = '{ends}']")).await;
         browser.press("Invite").await;

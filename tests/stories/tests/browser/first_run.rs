@@ -125,6 +125,9 @@ async fn the_example_application_takes_one_press() {
     grace.press("Try your application").await;
     grace.press("Open Timetable").await;
     grace.sees("Teacher at Hillside School").await;
+    grace.open(&platform.anonymous().url("/")).await;
+    grace.press("Hide these steps").await;
+    assert_eq!(steps_done(&grace).await, json!([]));
 
     let owner = platform.owner().await;
     let other = owner.create_organisation("Other", None).await;

@@ -48,10 +48,11 @@ async fn a_person_is_invited_by_a_form_and_reaches_the_application() {
     dean.fill("first_name", "Emmy").await;
     dean.fill("last_name", "Noether").await;
     dean.fill("institution", "G\u{f6}ttingen").await;
-    dean.choose("application", "Studio (no access)").await;
+    dean.choose_option("Studio").await;
+    dean.tick("user").await;
     dean.sees("This invitation gives no access").await;
     dean.check("invite-no-access").await;
-    dean.choose("application", "Studio (role: User)").await;
+    dean.tick("user").await;
     assert!(!dean.text().await.contains("This invitation gives no access"));
     dean.check("invite-default-role").await;
     dean.press("Invite").await;

@@ -418,7 +418,7 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
         submit(&invite, &[("email", EVE), ("role", "user"), ("application", &wiki.id)]).await;
     assert!(result.status == 201 && result.page.contains(WARNING), "{}", result.page);
     let mail = scene.platform.nth_mail_to(EVE, 1).await;
-    assert!(mail.contains("to join School.") && !mail.contains("Wiki"), "{mail}");
+    assert!(mail.contains("to join School as Member.") && !mail.contains("Wiki"), "{mail}");
     let link = scene.platform.link_mailed_to(EVE).await;
     assert!(!scene.owner.open(&link).await.1.contains("Wiki"));
 

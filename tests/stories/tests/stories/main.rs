@@ -25,6 +25,7 @@ mod every_rpc;
 mod hosting;
 mod import;
 mod invitation_costs;
+mod invitation_form;
 mod invitation_roles;
 mod invitations;
 mod keys;

@@ -285,7 +285,12 @@ async fn her_administrator_counts_unless_she_has_another_tenant() {
         // A busy gateway leaves parts of the navbar out.
         page.split_once("<main").expect("a page").1.to_owned()
     };
+    let says_asked = async |path: &str, cookie: &str| {
+        browser.open_with_cookie(path, cookie).await.contains("This organisation asked for a reset")
+    };
+    assert!(!says_asked(&member, &as_head).await);
     let answer = ask().await;
+    assert!(says_asked(&member, &as_head).await);
     assert!(answer.contains("The reset is requested"), "{answer}");
     let account = format!("/platform/users/{id}");
     let as_owner = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
@@ -307,6 +312,60 @@ async fn her_administrator_counts_unless_she_has_another_tenant() {
 
     owner.set_state(&elsewhere, "revoked").await.expect(200);
     assert!(agree().await.expect(200)["due_at"].is_string());
+    let asked = browser.submit_with_cookie(&browser.url("/sign-in"), &form, "").await;
+    let page =
+        browser.open_with_cookie("/second-factor", &asked.cookie.expect("a challenge")).await;
+    assert!(page.contains("will be reset on 2 January 2026, 12:00 UTC"), "{page}");
+
+    // Neither another tenant nor a reader without `members.update` learns of the request.
+    let joined = owner.invite(&club, ADA, "user").await;
+    ada.set_state(&joined, "accepted").await.expect(200);
+    let at_club = format!("/organisations/{club}/members/{id}");
+    assert!(browser.open_with_cookie(&at_club, &as_owner).await.contains("Two-step verification"));
+    assert!(!says_asked(&at_club, &as_owner).await);
+    platform.member(&owner, &school, "reader@example.com", "approver").await;
+    let as_reader = browser.sign_in_at_the_page("reader@example.com", PASSWORD).await;
+    assert!(browser.open_with_cookie(&member, &as_reader).await.contains("Two-step verification"));
+    assert!(!says_asked(&member, &as_reader).await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_a_suspended_customers_administrators_get_the_message_at_the_sign_in() {
+    let (platform, owner, school) = school(&[]).await;
+    let class = owner.create_organisation("Class", Some(&school)).await;
+    let callback = "https://wiki.example/callback";
+    let wiki = json!({
+        "display_name": "Wiki", "redirect_urls": [callback], "for_organisations_below": true,
+    });
+    let mut requests = Vec::new();
+    for home in [kernel::Uuid::nil().to_string(), school.clone()] {
+        let created = owner.post(&format!("/api/organisations/{home}/applications"), &wiki).await;
+        let id = text(&created.expect(201)["application"]["id"]).to_owned();
+        requests.push(format!(
+            "/oauth2/authorize?response_type=code&scope=openid&client_id={id}&redirect_uri={callback}&state=s&nonce=n"
+        ));
+    }
+    let people = [
+        ("head@example.com", &school, "owner"),
+        ("lead@example.com", &class, "admin"),
+        (ADA, &school, "user"),
+    ];
+    for (email, at, role) in people {
+        platform.member(&owner, at, email, role).await;
+    }
+    let message = json!({ "message": "Your invoice is <b>overdue" });
+    owner.post(&format!("/api/organisations/{school}/suspend"), &message).await.expect(200);
+    let browser = platform.anonymous();
+    for (email, at, role) in people {
+        let cookie = browser.sign_in_at_the_page(email, PASSWORD).await;
+        for request in &requests {
+            let page = browser.open_with_cookie(request, &cookie).await;
+            assert!(page.contains("is suspended"), "{page}");
+            assert_eq!(page.contains("Your invoice is &#60;b"), role != "user", "{page}");
+            let link = format!("href=\"/organisations/{at}\">Manage");
+            assert_eq!(page.contains(&link), role != "user", "{page}");
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

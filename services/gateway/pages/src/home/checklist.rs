@@ -6,12 +6,21 @@ use api::{
         ListApplicationsRequest, ListInvitationsRequest, ListOrganisationsRequest, Organisation,
     },
 };
-use gateway_web::http::clients::Gateway;
+use axum::{
+    extract::State,
+    http::HeaderMap,
+    response::{IntoResponse as _, Redirect, Response},
+};
+use gateway_web::{
+    SignedIn,
+    http::{clients::Gateway, cookies},
+    request_context::user,
+};
 use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
-use crate::organisation::applications::example::ExampleButton;
+use crate::{organisation::applications::example::ExampleButton, rights::is_reader};
 
 /// Time after the creation of an organisation for which its owner sees the checklist.
 const CHECKLIST_LIFETIME: kernel::Duration = kernel::Duration::days(30);
@@ -56,6 +65,18 @@ pub(super) async fn read(
         }
         _ => Ok(Vec::new()),
     }
+}
+
+/// `POST /checklist/dismiss`: hides the person's checklist in this browser, and leads to the start page (303).
+pub(super) async fn dismiss(State(gateway): State<Gateway>, _: SignedIn) -> Response {
+    let mut answer = Redirect::to("/").into_response();
+    let name = cookies::checklist_name(&gateway);
+    cookies::set(&gateway, &mut answer, name, &user().unwrap_or_default().id, CHECKLIST_LIFETIME);
+    answer
+}
+
+pub(super) fn is_dismissed(gateway: &Gateway, headers: &HeaderMap) -> bool {
+    cookies::read(headers, cookies::checklist_name(gateway)).is_some_and(is_reader)
 }
 
 /// Returns the page of an owner's next step. `None` if they have no checklist, or if it cannot be read.
@@ -116,7 +137,7 @@ impl Progress {
             None => false,
         };
         // The owner's own invitation does not count.
-        let me = gateway_web::request_context::user().unwrap_or_default().id;
+        let me = user().unwrap_or_default().id;
         let branding = organisation.appearance.as_ref();
         Ok(Self {
             organisation: Some(id.clone()),

@@ -200,7 +200,7 @@ impl Invitations {
 ///
 /// A listed invitation has only the identifier of its application.
 fn access_in_words(invitation: &Invitation, applications: &Choices) -> String {
-    let roles = application_role_list(&invitation.application_role_display_names);
+    let roles = application_role_list(gateway_web::offer::application_roles(invitation));
     match applications.iter().find(|(id, _)| *id == invitation.application_id) {
         Some((_, name)) if roles.is_empty() => kernel::isolate(name).into_owned(),
         Some((_, name)) => format!("{}: {roles}", kernel::isolate(name)),

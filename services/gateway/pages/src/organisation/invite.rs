@@ -1,10 +1,12 @@
 //! The form that invites people into an organisation.
 
+mod application_choice;
 pub(super) mod application_field;
 mod earlier;
 mod member;
 mod name;
 pub(super) mod offers;
+pub(super) mod places;
 pub(super) mod recipients;
 mod required;
 pub(super) mod results;
@@ -12,7 +14,7 @@ mod search;
 mod table;
 mod typed;
 
-use api::organisation::v1::{Application, Invitation, ListRolesRequest, Role};
+use api::organisation::v1::{Application, ListOrganisationsResponse};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -20,7 +22,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use gateway_web::{
-    FormErrors, FormRejection, SignedIn, Submitted,
+    FormErrors, SignedIn, Submitted,
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
@@ -32,9 +34,11 @@ use kernel::Permission;
 use service::Auth;
 
 use self::{
-    application_field::ApplicationField,
-    earlier::read_earlier,
+    application_choice::{ApplicationChoice, TICKED_ROLES},
+    application_field::label_without_role,
+    earlier::{read_earlier, read_member},
     offers::{Offers, is_default},
+    places::parent_name,
     recipients::{Recipient, read_recipients},
     results::{Results, invite, next_page},
     search::Search,
@@ -47,7 +51,7 @@ use super::{
 };
 use crate::{
     form_messages,
-    rights::{list_roles, role_names},
+    rights::role_names,
     tabs::{Tabs, name_or_address},
 };
 
@@ -56,8 +60,9 @@ use crate::{
 struct Invite {
     tabs: Tabs,
     offers: Offers,
-    /// The roles that the person may grant in the application of the form.
-    application_roles: Vec<Role>,
+    applications: Vec<ApplicationChoice>,
+    /// The other organisations into which the form can invite.
+    others: ListOrganisationsResponse,
     typed: TypedInvitation,
     search: Search,
     results: Results,
@@ -78,22 +83,16 @@ impl Invite {
             Offers::read(gateway, person, organisation),
             async { Ok(Search::offer(gateway, person, organisation).await) },
         )?;
+        let (applications, others) = tokio::try_join!(
+            ApplicationChoice::read_all(gateway, person, &tabs, &offers, &typed),
+            places::list_others(gateway, person, &tabs, places::LISTED),
+        )?;
         let (results, spelling, errors) = Default::default();
-        let request = ListRolesRequest {
-            organisation_id: organisation.to_owned(),
-            application_id: typed.application.clone(),
-            grantable: true,
-            ..Default::default()
-        };
-        let is_offered = typed.is_for_application
-            && tabs.may(Permission::ApplicationsGrant)
-            && offers.applications.iter().any(|it| it.id == typed.application);
-        let application_roles =
-            if is_offered { list_roles(gateway, person, request).await? } else { Vec::new() };
         Ok(Self {
             tabs,
             offers,
-            application_roles,
+            applications,
+            others,
             typed,
             search,
             results,
@@ -109,15 +108,6 @@ impl Invite {
         chosen.filter(|_| self.typed.is_for_application)
     }
 
-    fn application_field(&self) -> ApplicationField<'_> {
-        let chosen = Invitation {
-            application_id: self.typed.application.clone(),
-            application_roles: self.typed.application_roles.clone(),
-            ..Default::default()
-        };
-        ApplicationField::new(&self.offers, &chosen, &self.errors)
-    }
-
     /// Ticks the default role of the application, unless a role is ticked.
     fn tick_default(mut self) -> Self {
         let default = self.application().map(|it| it.default_role.clone());
@@ -130,6 +120,10 @@ impl Invite {
     fn is_required(&self, field: &str) -> bool {
         let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
         policy.is_some_and(|it| it.required_fields.iter().any(|required| required == field))
+    }
+
+    fn requires_name(&self) -> bool {
+        self.is_required("first_name") || self.is_required("last_name")
     }
 
     fn requires_phone(&self) -> bool {
@@ -148,14 +142,17 @@ impl Invite {
         Some(sentences.join("\n")).filter(|it| !it.is_empty())
     }
 
-    /// Returns true if one of the rare fields has a text or an error, or is required.
+    /// Returns true if one of the rare fields has a text or an error. A required field is not among them.
     fn has_rare_fields(&self) -> bool {
         let Self { typed, errors, .. } = self;
-        let fields = ["first_name", "last_name", "institution", "language", "message"];
-        typed.has_name()
-            || !typed.institution.is_empty()
+        let is_wrong = |field| errors.of(field).is_some();
+        let has_name = typed.has_name() || is_wrong("first_name") || is_wrong("last_name");
+        let has_institution = !typed.institution.is_empty() || is_wrong("institution");
+        has_name && !self.requires_name()
+            || has_institution && !self.is_required("institution")
             || !typed.message.is_empty()
-            || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
+            || is_wrong("message")
+            || is_wrong("language")
     }
 
     /// Returns the email domains that can be invited. Empty means all.
@@ -198,11 +195,11 @@ impl Invite {
     }
 }
 
-/// `GET /invite/{organisation_id}?again=&application=`: shows the form. The default role of the organisation is chosen.
-/// So is its application, if it has only one.
+/// `GET /invite/{organisation_id}?again=&member=&application=`: shows the form. The default role of the organisation is
+/// chosen. So is its application, if it has only one.
 ///
 /// `again` is the id of an earlier invitation into the organisation. Then the form has its text. With
-/// `application`, the form is for this application, and offers its roles.
+/// `member`, it invites that member into other organisations. With `application`, it is for this application alone.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 without the permission `invitations.create`; 404
 /// for an organisation or an invitation that the person may not see.
@@ -214,15 +211,16 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     let again = parameters.text("again");
     let application = parameters.text("application");
+    let member = parameters.text("member");
     ensure_valid([parameters.fields])?;
     let is_blank = again.is_empty() && application.is_empty();
-    let mut typed = match again.is_empty() {
-        true => TypedInvitation {
-            is_for_application: !application.is_empty(),
-            application,
-            ..Default::default()
-        },
-        false => read_earlier(&gateway, &person, &organisation, again).await?,
+    let mut typed = if !again.is_empty() {
+        read_earlier(&gateway, &person, &organisation, again).await?
+    } else if !member.is_empty() {
+        read_member(&gateway, &person, &organisation, member).await?
+    } else {
+        let is_for_application = !application.is_empty();
+        TypedInvitation { is_for_application, application, ..Default::default() }
     };
     typed.request_id = gateway.clock.new_id().to_string();
     typed.language = match language::tag_of(&typed.language) {
@@ -247,7 +245,7 @@ pub(super) async fn show(
 /// If some had an invitation or all that is offered, a page says what became of each person (201). It also
 /// appears if the invitations give no access to their application.
 ///
-/// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
+/// With other organisations in `also`, a page reports on each of them (201).
 ///
 /// Pasted rows with more than names and addresses lead to the preview of an import.
 ///
@@ -261,6 +259,7 @@ pub(super) async fn create(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut typed = TypedInvitation::read(&form);
+    // This button of the last release's form must invite nobody. It asks for the roles of an application.
     if form.text("for_application") == "choose" {
         let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
         if content.application().is_none() {
@@ -294,7 +293,10 @@ pub(super) async fn create(
         typed.errors(&recipients).require_none()?;
         let emails: Vec<_> = recipients.iter().map(|it| it.email.as_str()).collect();
         spelling.check(&gateway, &person, &tabs, &emails).await?;
-        Ok::<_, FormRejection>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
+        match typed.has_other_places() {
+            true => places::invite_at_each(&gateway, &person, &tabs, &mut typed, recipients).await,
+            false => Ok(invite(&gateway, &person, &organisation, &typed, recipients).await?),
+        }
     };
     let mut results = match form.submit(send).await {
         Ok(results) => results,

@@ -43,6 +43,7 @@ use tonic::Status;
 use self::{departure::Departure, offer::Offer, snapshot::MemberSnapshot};
 use super::{
     attributes::{AttributesField, attribute_list},
+    invite,
     members::{
         begun_on,
         sign_in::{last_sign_in, two_step, without_strong_factor},
@@ -76,6 +77,10 @@ struct Member {
     /// The roles that can be granted here, each with what the signed-in person may do with it.
     roles: Vec<(Role, Offer)>,
     allowed: AllowedMembershipChanges,
+    /// When this organisation asked for the member's MFA reset.
+    factor_reset_requested_at: Option<prost_types::Timestamp>,
+    /// True if the signed-in person can invite the member into other organisations.
+    may_invite_elsewhere: bool,
     /// The message of the link to a move. `None` if the member can move nowhere.
     move_message: Option<&'static str>,
     departure: Departure,
@@ -119,7 +124,9 @@ impl Member {
             permissions.list_subject_permissions(rights),
             list_roles(gateway, person, all),
         )?;
-        let GetMembershipResponse { membership, allowed_changes, .. } = member.into_inner();
+        let GetMembershipResponse {
+            membership, allowed_changes, factor_reset_requested_at, ..
+        } = member.into_inner();
         let member = membership.ok_or_else(Problem::internal)?;
         let allowed = allowed_changes.unwrap_or_default();
         let (mut profile, waiting, is_staff) = tokio::try_join!(
@@ -137,6 +144,12 @@ impl Member {
             true => move_member::link_message(gateway, person, &tabs, &member).await?,
             false => None,
         };
+        let may_invite_elsewhere = !member.is_service_account
+            && !is_oneself
+            && !invite::places::list_others(gateway, person, &tabs, 2)
+                .await?
+                .organisations
+                .is_empty();
         let may_grant = tabs.may_add(Permission::ApplicationsGrant) && !allowed.needs_approver;
         let mut applications = match may_grant {
             true if is_oneself => lists::applications_for_reader(gateway, person, &tabs).await?,
@@ -159,6 +172,8 @@ impl Member {
             is_oneself,
             is_staff,
             allowed,
+            factor_reset_requested_at,
+            may_invite_elsewhere,
             move_message,
             departure: departure?,
             orphans,

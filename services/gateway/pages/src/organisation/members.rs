@@ -207,9 +207,14 @@ pub(super) fn access_in_words(application: &MemberApplication) -> String {
     }
 }
 
-/// Says whether a member has two-step verification, where that is known.
-fn mfa_in_words(member: &Membership) -> String {
-    translate(if member.has_mfa() { "members-mfa-on" } else { "members-mfa-off" })
+/// Names the applications of a member, or the one that an invited person is offered.
+fn access_of(member: &Membership) -> Vec<String> {
+    member.applications.iter().chain(&member.offered_applications).map(access_in_words).collect()
+}
+
+/// Returns the icon and the message that say whether a member has an app or a passkey, where that is known.
+fn mfa_mark(member: &Membership) -> Option<(&'static str, &'static str)> {
+    Some(if member.has_mfa? { ("shield", "members-mfa-on") } else { ("minus", "members-mfa-off") })
 }
 
 /// Names the last day of a membership that is going to end.

@@ -3,9 +3,8 @@
 use api::{
     Reason,
     organisation::v1::{
-        GetMembershipRequest, GetOrganisationRequest, ListOrganisationsRequest,
-        ListOrganisationsResponse, Membership, MoveMembershipRequest, Organisation,
-        PreviewMembershipMoveRequest,
+        GetMembershipRequest, GetOrganisationRequest, Membership, MoveMembershipRequest,
+        Organisation, PreviewMembershipMoveRequest,
     },
 };
 use askama::Template;
@@ -32,7 +31,7 @@ use super::members;
 use crate::{
     answers::{Answer, FormResults},
     form_messages,
-    rights::highest_with,
+    rights::list_others_with,
     tabs::{Tabs, name_or_address},
 };
 
@@ -117,7 +116,15 @@ pub(super) async fn link_message(
     if tabs.is_platform {
         return Ok(None);
     }
-    let mut listed = list_candidates(gateway, person, tabs, "", CHECKED_DESTINATIONS).await?;
+    let mut listed = list_others_with(
+        gateway,
+        person,
+        Permission::MembersCreate,
+        &tabs.organisation,
+        "",
+        CHECKED_DESTINATIONS,
+    )
+    .await?;
     let count = listed.organisations.len();
     if count == 0 {
         return Ok(None);
@@ -150,7 +157,15 @@ async fn render(
         GetMembershipRequest { organisation_id: id, user_id, show_allowed_changes: false };
     let found = gateway.memberships(person.clone()).get_membership(request).await?;
     let member = found.into_inner().membership.unwrap_or_default();
-    let listed = list_candidates(gateway, person, &tabs, &query, LISTED_DESTINATIONS).await?;
+    let listed = list_others_with(
+        gateway,
+        person,
+        Permission::MembersCreate,
+        &tabs.organisation,
+        &query,
+        LISTED_DESTINATIONS,
+    )
+    .await?;
     let request = preview_request(&member, &listed.organisations);
     let obstacles = match find_obstacles(gateway, person, request).await {
         Ok(obstacles) => obstacles,
@@ -173,37 +188,6 @@ async fn render(
     let content =
         MoveForm { tabs, member, query, organisations, refusals, has_more, request_id, errors };
     Ok(page(content.errors.status(), content))
-}
-
-/// Lists the other organisations at which the reader may add members.
-async fn list_candidates(
-    gateway: &Gateway,
-    person: &Auth,
-    tabs: &Tabs,
-    query: &str,
-    page_size: u8,
-) -> Result<ListOrganisationsResponse, Status> {
-    let here = &tabs.organisation;
-    let top = highest_with(gateway, person, Permission::MembersCreate, here).await?;
-    // A reader with several tenants sees the others only by searching.
-    let is_below_top = query.is_empty() && (top.id != here.id || here.root);
-    let request = ListOrganisationsRequest {
-        parent_id: if is_below_top { top.id.clone() } else { String::new() },
-        recursive: true,
-        page_size: page_size.into(),
-        query: query.to_owned(),
-        order_by: "display_name".to_owned(),
-        permission: Permission::MembersCreate.as_str().to_owned(),
-        ..Default::default()
-    };
-    let mut listed =
-        gateway.organisations(person.clone()).list_organisations(request).await?.into_inner();
-    if is_below_top {
-        let top = Organisation { id: top.id, display_name: top.display_name, ..Default::default() };
-        listed.organisations.insert(0, top);
-    }
-    listed.organisations.retain(|it| it.id != here.id);
-    Ok(listed)
 }
 
 fn preview_request(

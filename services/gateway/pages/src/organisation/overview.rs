@@ -10,12 +10,12 @@ use axum::{
     extract::{Path, Request, State},
     handler::Handler as _,
     http::StatusCode,
-    response::Response,
+    response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
     SignedIn,
     chart::Chart,
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, input::Query, problem::Problem},
     page, translate_with,
 };
 use kernel::Permission;
@@ -63,7 +63,7 @@ impl Overview {
     }
 }
 
-/// `GET /organisations/{id}`: shows the overview.
+/// `GET /organisations/{id}?tab=`: shows the overview, or leads to the named tab (303) if the person may use it.
 ///
 /// Earlier releases had the list of members here. So it is still shown for its parameters, and for the platform.
 pub(super) async fn open(
@@ -89,8 +89,12 @@ async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(&gateway, &person, &id, "overview").await?;
+    if let Some(path) = tabs.tab_path(&parameters.text("tab")) {
+        return Ok(Redirect::to(&path).into_response());
+    }
     if !tabs.may(Permission::MembersRead) {
         return own::show(&gateway, &person, tabs, None).await;
     }

@@ -5,7 +5,7 @@ use askama::Template;
 use axum::response::Response;
 use gateway_web::{
     FormErrors,
-    http::security_headers::{allow_calls, allow_redirects, allow_script},
+    http::security_headers::{allow_redirects, allow_script},
     page, request_context,
     second_factor::{PATH, allow_passkeys},
     session::path_with_next,
@@ -60,7 +60,7 @@ impl Question {
         let has_passkey = self.offers(FactorKind::Passkey);
         let waits_for_sms = self.waits_for_sms();
         let page = allow_redirects(page(self.errors.status(), self));
-        let page = if waits_for_sms { allow_calls(allow_script(page, SMS_SCRIPT)) } else { page };
+        let page = if waits_for_sms { allow_script(page, SMS_SCRIPT) } else { page };
         if has_passkey { allow_passkeys(page) } else { page }
     }
 

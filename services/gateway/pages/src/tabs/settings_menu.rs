@@ -1,4 +1,5 @@
 use askama::Template;
+use gateway_web::translate;
 use kernel::Permission::{OrganisationsUpdate, RolesManage, TemplatesRead};
 
 use super::Tabs;
@@ -16,6 +17,15 @@ struct SettingsMenu<'a> {
 impl Tabs {
     pub fn settings_menu<'a>(&'a self, current: &'a str) -> impl Template {
         SettingsMenu { tabs: self, current }
+    }
+
+    /// Returns the tabs and the settings that the person may use: the path of each, and its title.
+    pub fn pages(&self) -> Vec<(String, String)> {
+        let tabs = self.visible().map(|tab| (self.href(tab), translate(self.title(tab.name))));
+        let settings = self.settings().filter(|(path, _)| !path.is_empty()).map(|(path, title)| {
+            (format!("/organisations/{}/settings{path}", self.organisation.id), translate(title))
+        });
+        tabs.chain(settings).collect()
     }
 
     /// Returns the settings that the person may use: the end of each page's path, and the message of its title.

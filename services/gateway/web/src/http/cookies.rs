@@ -58,6 +58,11 @@ pub(crate) fn joined_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_joined" } else { "usher_joined" }
 }
 
+/// Returns the name of the cookie with the person who has hidden the checklist of the start page.
+pub fn checklist_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_checklist" } else { "usher_checklist" }
+}
+
 /// Returns true if a text begins with the cookie of a session, of a device or of a challenge.
 pub(crate) fn is_for_sign_in(cookie: &str) -> bool {
     let cookie = cookie.trim_start().trim_start_matches("__Host-");

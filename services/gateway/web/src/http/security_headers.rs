@@ -16,7 +16,7 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 ///
 /// If markup got into a page through a name or a template, the browser would run none of it. With `nosniff`, the only
 /// script of this site is `/assets/enhance.js`.
-pub const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+pub const POLICY: &str = "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self'; \
                                  form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
 /// The headers and their values. A header that a handler has set itself stays as it is.
@@ -43,11 +43,6 @@ pub fn allow_redirects(page: Response) -> Response {
 pub fn allow_script(page: Response, script: &str) -> Response {
     let hash = STANDARD.encode(kernel::sha256(script.as_bytes()));
     change_policy(page, "script-src", &format!("script-src 'sha256-{hash}'"))
-}
-
-/// Lets the script of a page call this site.
-pub fn allow_calls(page: Response) -> Response {
-    change_policy(page, "style-src", "connect-src 'self'; style-src")
 }
 
 /// Lets a page show the HTML of an email in a frame. Emails have inline styles and an inline logo, and the frame

@@ -1,8 +1,10 @@
 //! Tells a person why an application does not let them in, and what they can do.
 
 use api::organisation::v1::{
-    Diagnosis, DiagnosisReason as Reason, ExplainAccessRequest, OrganisationName,
+    Diagnosis, DiagnosisReason as Reason, ExplainAccessRequest, GetOrganisationRequest,
+    Organisation, OrganisationName,
 };
+use kernel::Permission;
 use service::Auth;
 
 use super::{authorisation::PATH, parameters::Parameters};
@@ -21,6 +23,8 @@ pub struct Refusal {
     pub is_withdrawn: bool,
     /// The organisations at which the person may grant themselves access.
     pub grantable_at: Vec<OrganisationName>,
+    /// A suspended organisation that the person administers, with the platform's message.
+    pub administered: Option<Organisation>,
 }
 
 impl Refusal {
@@ -48,12 +52,33 @@ impl Refusal {
         ];
         Self {
             grantable_at,
+            administered: find_administered(gateway, person, &found).await,
             is_withdrawn: found.iter().any(|it| withdrawn.contains(&it.reason())),
             may_ask: found.is_empty()
                 || found.iter().any(|it| it.reason() == Reason::NoApplicationAccess),
             sentences: found.iter().filter_map(sentence).take(SHOWN).collect(),
         }
     }
+}
+
+/// Returns the first suspended organisation whose members the person may see.
+///
+/// The organisation service decides whether they get the platform's message with it.
+async fn find_administered(
+    gateway: &Gateway,
+    person: &Auth,
+    found: &[Diagnosis],
+) -> Option<Organisation> {
+    let suspended =
+        found.iter().filter(|diagnosis| diagnosis.reason() == Reason::OrganisationSuspended);
+    for Diagnosis { organisation_id: id, .. } in suspended.take(SHOWN) {
+        if gateway.allows(person.clone(), id, Permission::MembersRead).await.ok()? {
+            let request = GetOrganisationRequest { id: id.clone() };
+            let answer = gateway.organisations(person.clone()).get_organisation(request).await;
+            return answer.ok()?.into_inner().organisation;
+        }
+    }
+    None
 }
 
 fn sentence(found: &Diagnosis) -> Option<String> {

@@ -29,7 +29,7 @@ async fn invitees_enrol_and_reach_the_application() {
 
     // After the password, she is "automatically logged in", and "redirected to the defined application".
     let mut sophie = example.open(&example.link(SOPHIE, 1).await).await;
-    sophie.sees("Classroom (Teacher)");
+    sophie.sees("Classroom , you get the role Teacher");
     sophie.submit("Accept and join", &[("password", PASSWORD), ("password_again", PASSWORD)]).await;
     sophie.sees("Sophie Germain Teacher at Academy");
     sophie.sees("Institution: Paris");
@@ -105,14 +105,15 @@ async fn a_form_invites_the_other_personas(example: &Example) {
         let email = format!("{persona}@example.com");
         grace.open("/").await;
         grace.follow("Invite people").await;
-        let application = ("application", example.id("applications.classroom"));
-        grace.submit("Choose roles in the application", &[application]).await;
+        let classroom = example.id("applications.classroom");
+        let (choice, roles) = (format!("{classroom} *"), format!("roles-{classroom}"));
         let details = [
             ("first_name", "Emmy"),
             ("last_name", "Noether"),
             ("institution", "Göttingen"),
             ("role", "user"),
-            ("application_roles", persona),
+            ("application", &choice),
+            (&roles, persona),
         ];
         grace.submit("Invite", &details).await;
         assert_eq!(grace.status, 422);

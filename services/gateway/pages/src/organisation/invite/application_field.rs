@@ -8,7 +8,10 @@ use api::organisation::v1::{Application, Invitation};
 use askama::Template;
 use gateway_web::{Form, FormErrors, translate, translate_count};
 
-use super::offers::Offers;
+use super::{
+    application_choice::{TICKED_ROLES, Ticks},
+    offers::Offers,
+};
 use crate::rights::{application_role_list, name_with_reach};
 
 #[derive(Template)]
@@ -58,17 +61,12 @@ impl<'a> ApplicationField<'a> {
                 let names = if names.is_empty() { keys } else { names };
                 entries.push(Entry::with_roles(application, keys, names));
             }
-            let note = match offer {
-                None => None,
-                Some(offer) if offer.needs_role => Some("invite-entry-no-access"),
-                Some(_) if !application.assign_on_invite => Some("invite-entry-no-role"),
-                Some(_) if grantable.is_none() => Some("invite-entry-not-grantable"),
-                Some(_) => continue,
-            };
-            let note = note.map(|it| format!(" ({})", translate(it))).unwrap_or_default();
+            if grantable.is_some() && application.assign_on_invite {
+                continue;
+            }
             without_role.push(Entry {
                 value: application.id.clone(),
-                label: format!("{}{note}", application.display_name),
+                label: label_without_role(application, offers),
                 gives_no_access: offers.needs_role(&application.id),
             });
         }
@@ -96,6 +94,18 @@ impl Entry {
     }
 }
 
+/// Names an application, and says what an invitation without roles gives in it.
+pub(super) fn label_without_role(application: &Application, offers: &Offers) -> String {
+    let name = &application.display_name;
+    let note = match offers.access_to(&application.id) {
+        Some(offer) if offer.needs_role => "invite-entry-no-access",
+        Some(_) if !application.assign_on_invite => "invite-entry-no-role",
+        Some(offer) if !offer.may_grant_default_role => "invite-entry-not-grantable",
+        _ => return name.clone(),
+    };
+    format!("{name} ({})", translate(note))
+}
+
 /// Returns the value of the entry for an application with these roles.
 pub(in super::super) fn value_of(application: &str, roles: &[String]) -> String {
     format!("{application} {}", roles.join(" ")).trim_end().to_owned()
@@ -114,6 +124,9 @@ pub(in super::super) fn parse(value: &str) -> Invitation {
 /// Reads the chosen entry of a form, and adds the roles that are ticked separately.
 pub(in super::super) fn read(form: &Form) -> Invitation {
     let mut chosen = parse(form.text("application"));
+    if chosen.application_roles == [TICKED_ROLES] {
+        chosen.application_roles = Ticks::read(form, &chosen.application_id).into_roles();
+    }
     chosen.application_roles.extend(form.texts("application_roles").map(str::to_owned));
     chosen
 }

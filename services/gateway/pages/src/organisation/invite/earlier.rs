@@ -1,4 +1,6 @@
-use api::organisation::v1::GetInvitationRequest;
+//! Fills in the form for somebody whom the organisation knows.
+
+use api::organisation::v1::{GetInvitationRequest, GetMembershipRequest};
 use gateway_web::{
     days,
     http::{clients::Gateway, problem::Problem, timestamp::moment},
@@ -30,23 +32,42 @@ pub(super) async fn read_earlier(
     let name = if has_parts { Name::default() } else { Name::read_stored(&earlier.display_name) };
     let language = earlier.named_locale().to_owned();
     Ok(TypedInvitation {
-        chosen: Vec::new(),
         email: Recipient { email: earlier.email, name }.to_string(),
         first_name: earlier.first_name,
         last_name: earlier.last_name,
         institution: earlier.institution,
         attributes: write_lines(&earlier.attributes),
         phone: earlier.phone,
-        asks_for_phone: false,
         role: earlier.roles.into_iter().next().unwrap_or_default(),
         application: earlier.application_id,
-        offers_roles: false,
         is_for_application: !earlier.application_roles.is_empty(),
         application_roles: earlier.application_roles,
         language,
         message: earlier.personal_message,
         begins: days::field(earlier.membership_valid_from.filter(|_| begins_later)),
         ends: days::field(earlier.membership_expires_at),
-        request_id: String::new(),
+        ..Default::default()
+    })
+}
+
+/// Reads a member as text for the form, to invite them into other organisations.
+pub(super) async fn read_member(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    user_id: String,
+) -> Result<TypedInvitation, Problem> {
+    let organisation_id = organisation.to_owned();
+    let request = GetMembershipRequest { organisation_id, user_id, show_allowed_changes: false };
+    let found = gateway.memberships(person.clone()).get_membership(request).await?.into_inner();
+    let member = found.membership.ok_or_else(Problem::internal)?;
+    let has_parts = !member.given_name.is_empty() || !member.family_name.is_empty();
+    let name = if has_parts { Name::default() } else { Name::read_stored(&member.display_name) };
+    Ok(TypedInvitation {
+        email: Recipient { email: member.email, name }.to_string(),
+        first_name: member.given_name,
+        last_name: member.family_name,
+        is_only_elsewhere: true,
+        ..Default::default()
     })
 }

@@ -16,7 +16,8 @@ use kernel::{Permission, parse_id};
 use service::Auth;
 
 use super::{
-    TypedInvitation, member::give_at_once, name::Name, offers::Offers, recipients::Recipient,
+    TypedInvitation, member::give_at_once, name::Name, offers::Offers, places::Report,
+    recipients::Recipient,
 };
 use crate::{form_messages, organisation::attributes::parse_lines, tabs::Tabs};
 
@@ -30,6 +31,8 @@ pub(super) struct Results {
     pub members: Vec<String>,
     /// The members who got the role at once, without an invitation.
     pub changed: Vec<Membership>,
+    /// Takes the place of the lists above if the form has named other organisations.
+    pub reports: Vec<Report>,
     /// The people who were not invited, because something must be corrected first.
     pub left: Vec<Recipient>,
     pub errors: FormErrors,
@@ -43,6 +46,7 @@ impl Results {
             && self.pending.is_empty()
             && self.members.is_empty()
             && self.changed.is_empty()
+            && self.reports.is_empty()
     }
 
     /// Returns true if the new invitations name an application, but give no access to it.
@@ -188,7 +192,10 @@ async fn create(
             membership_expires_at: days::end_of(&typed.ends),
             ..Default::default()
         }),
-        request_id: request_id_for(&typed.request_id, &recipient.email),
+        request_id: request_id_for(
+            &typed.request_id,
+            &format!("{organisation} {}", recipient.email),
+        ),
         ..Default::default()
     };
     let mut invitations = gateway.invitations(person.clone());
@@ -215,7 +222,7 @@ async fn create(
 ///
 /// `None` if the results have more to say.
 pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
-    if results.offers_no_access || results.gives_no_access() {
+    if results.offers_no_access || results.gives_no_access() || !results.reports.is_empty() {
         return None;
     }
     let Results { invited, pending, members, changed, left, .. } = results;

@@ -40,6 +40,9 @@ pub(super) fn errors(typed: &TypedInvitation) -> FormErrors {
     if typed.has_days() {
         errors.add("email", translate("invite-days-rows"));
     }
+    if typed.has_other_places() {
+        errors.add("also", translate("invite-elsewhere.rows"));
+    }
     if !typed.chosen.is_empty() {
         errors.add("email", translate("invite-rows-alone"));
     }

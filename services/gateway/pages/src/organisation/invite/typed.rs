@@ -1,6 +1,7 @@
 use gateway_web::{Form, FormErrors, days, translate, translate_count};
 
 use super::{
+    application_choice::Ticks,
     application_field,
     recipients::{MAX_PEOPLE, Recipient},
 };
@@ -27,10 +28,14 @@ pub(super) struct TypedInvitation {
     pub application: String,
     /// True if the form is for this application alone. Then it offers its roles.
     pub is_for_application: bool,
-    /// True if the form has shown roles in the application.
-    pub offers_roles: bool,
+    /// True if one of the application's roles must be ticked, and none is.
+    pub lacks_application_role: bool,
     /// The keys of the chosen roles in the application.
     pub application_roles: Vec<String>,
+    /// The ids of the other organisations that are ticked.
+    pub others: Vec<String>,
+    /// True if the form invites only into those, and not into its own organisation.
+    pub is_only_elsewhere: bool,
     /// The language of the email (BCP 47).
     pub language: String,
     pub message: String,
@@ -45,6 +50,9 @@ impl TypedInvitation {
     pub fn read(form: &Form) -> Self {
         let text = |name: &str| form.text(name).trim().to_owned();
         let offer = application_field::read(form);
+        let lacks_application_role = offer.application_roles.is_empty()
+            && (text("for_application") == "roles"
+                || Ticks::read(form, &offer.application_id).would_mislead());
         Self {
             email: text("email"),
             chosen: form.texts("chosen").take(MAX_PEOPLE).map(str::to_owned).collect(),
@@ -58,7 +66,9 @@ impl TypedInvitation {
             application: offer.application_id,
             is_for_application: !text("application").is_empty()
                 && !text("for_application").is_empty(),
-            offers_roles: text("for_application") == "roles",
+            lacks_application_role,
+            others: form.texts("also").take(MAX_PEOPLE + 1).map(str::to_owned).collect(),
+            is_only_elsewhere: !text("only_elsewhere").is_empty(),
             application_roles: offer.application_roles,
             language: text("language"),
             // Browsers end the lines of a form with CR and LF.
@@ -71,6 +81,10 @@ impl TypedInvitation {
 
     pub fn has_name(&self) -> bool {
         !self.first_name.chars().chain(self.last_name.chars()).all(kernel::is_blank)
+    }
+
+    pub fn has_other_places(&self) -> bool {
+        self.is_only_elsewhere || !self.others.is_empty()
     }
 
     pub fn has_days(&self) -> bool {
@@ -109,7 +123,7 @@ impl TypedInvitation {
         if self.role.is_empty() {
             errors.add("role", translate("invite-choose-role"));
         }
-        if self.offers_roles && self.application_roles.is_empty() {
+        if self.lacks_application_role {
             errors.add("application", translate("invite-choose-application-role"));
         }
         errors

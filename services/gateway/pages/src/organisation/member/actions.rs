@@ -32,6 +32,7 @@ impl Member {
         let offers_end = self.may_set_end() && self.errors.of("until").is_none();
         let offers_attributes = self.allowed.may_set_attributes && !self.is_editing_attributes();
         let moving = self.move_message.map(|message| link(message, format!("{path}/move")));
+        let elsewhere = format!("/invite/{}?member={}", self.tabs.organisation.id, self.profile.id);
         let entries = [
             (sees_account, link("person-open-account", account)),
             (offers_end, dialog(self.end_message(), "member-end-set-dialog")),
@@ -39,6 +40,7 @@ impl Member {
             (self.may_help(), link("name-propose", format!("{path}/name"))),
             (self.may_help(), dialog("phone-request", "phone-request-dialog")),
             (self.may_help(), dialog("reset-request", "reset-request-dialog")),
+            (self.may_invite_elsewhere, link("member-add-elsewhere", elsewhere)),
             (moving.is_some(), moving.unwrap_or_default()),
             (self.may_suspend(), destructive(translate("member-suspend"), "member-suspend-dialog")),
             (self.may_remove(), destructive(translate("member-remove"), "member-remove-dialog")),

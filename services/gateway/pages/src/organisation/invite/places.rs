@@ -1,0 +1,118 @@
+//! One form that invites into several organisations. Each of them gets an invitation of its own.
+
+use api::organisation::v1::{ListOrganisationsResponse, Organisation};
+use gateway_web::{FormErrors, FormRejection, http::clients::Gateway, translate, translate_with};
+use kernel::Permission;
+use service::Auth;
+use tonic::Status;
+
+use super::{
+    TypedInvitation,
+    recipients::{MAX_PEOPLE, Recipient},
+    results::{Results, invite},
+};
+use crate::{answers::Answer, rights::list_others_with, tabs::Tabs};
+
+/// The organisations that the form lists.
+pub(super) const LISTED: u8 = 100;
+
+/// What became of each person at one organisation.
+pub(super) struct Report {
+    pub id: String,
+    pub name: String,
+    pub answers: Vec<Answer>,
+    pub gives_no_access: bool,
+}
+
+/// Lists the other organisations into which a form of this one can invite.
+pub(in super::super) async fn list_others(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    page_size: u8,
+) -> Result<ListOrganisationsResponse, Status> {
+    let permission = Permission::InvitationsCreate;
+    if tabs.is_platform || !tabs.may_add(permission) {
+        return Ok(ListOrganisationsResponse::default());
+    }
+    list_others_with(gateway, person, permission, &tabs.organisation, "", page_size).await
+}
+
+/// Returns the name of the organisation above, which tells two with the same name apart.
+pub(super) fn parent_name(organisation: &Organisation) -> &str {
+    organisation.path.last().map_or("", |parent| &parent.display_name)
+}
+
+/// Returns the organisations into which the form invites this many people.
+fn choose(
+    own: &Organisation,
+    mut others: Vec<Organisation>,
+    typed: &TypedInvitation,
+    people: usize,
+) -> Result<Vec<Organisation>, FormErrors> {
+    others.retain(|other| typed.others.contains(&other.id));
+    let is_all_listed = others.len() == typed.others.len() && !others.is_empty();
+    let own = (!typed.is_only_elsewhere).then(|| own.clone());
+    let places = Vec::from_iter(own.into_iter().chain(others));
+    let message = match is_all_listed {
+        false => "invite-elsewhere.choose",
+        true if places.len() * people > MAX_PEOPLE => "invite-elsewhere.most",
+        true => return Ok(places),
+    };
+    Err(FormErrors::one("also", translate(message)))
+}
+
+/// Invites into one organisation after another. A refusal at one does not stop the others.
+///
+/// Afterwards, `typed` has only the organisations with something to correct.
+pub(super) async fn invite_at_each(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    typed: &mut TypedInvitation,
+    mut recipients: Vec<Recipient>,
+) -> Result<Results, FormRejection> {
+    let others = list_others(gateway, person, tabs, LISTED).await?.organisations;
+    let places = choose(&tabs.organisation, others, typed, recipients.len())?;
+    let mut reports = Vec::new();
+    let mut errors = FormErrors::default();
+    let mut left = Vec::new();
+    for Organisation { id, display_name: name, .. } in places {
+        let outcome = invite(gateway, person, &id, typed, recipients.clone()).await;
+        let results = outcome.unwrap_or_else(|problem| {
+            let mut failed = Results { left: recipients.clone(), ..Default::default() };
+            failed.errors.add("email", translate_with("problem-other", "detail", &problem.detail));
+            failed
+        });
+        for (field, sentence) in results.errors.all() {
+            if errors.all().all(|known| known != (field, sentence)) {
+                errors.add(field, sentence.to_owned());
+            }
+        }
+        if results.left.is_empty() {
+            typed.others.retain(|other| *other != id);
+            typed.is_only_elsewhere |= id == tabs.organisation.id;
+        }
+        let gives_no_access = results.gives_no_access() || results.offers_no_access;
+        reports.push(Report { id, name, answers: answers(&results), gives_no_access });
+        left.extend(results.left);
+    }
+    recipients.retain(|recipient| left.contains(recipient));
+    Ok(Results { reports, errors, left: recipients, ..Default::default() })
+}
+
+fn answers(results: &Results) -> Vec<Answer> {
+    let Results { invited, pending, members, changed, errors, .. } = results;
+    let done = |email: &str, message| Answer::of(email, email, Ok(translate(message)), &[]);
+    let mut answers = Vec::from_iter(invited.iter().map(|new| done(&new.email, "members-invited")));
+    answers.extend(pending.iter().map(|old| done(&old.email, "invite-elsewhere.pending")));
+    answers.extend(changed.iter().map(|member| done(&member.email, "invite-elsewhere.changed")));
+    answers.extend(members.iter().map(|email| done(email, "invite-elsewhere.member")));
+    answers.extend(errors.all().map(|(field, sentence)| Answer {
+        key: field.to_owned(),
+        name: translate("invite-rest"),
+        is_done: false,
+        words: sentence.to_owned(),
+    }));
+    answers
+}
