@@ -18,7 +18,8 @@ if (document.querySelector(".sidebar")) {
       try {
         const limit = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
         const answer = await fetch(request, { signal: limit, redirect: "error", headers: { accept: "text/html" } });
-        if (answer.ok) html = await answer.text();
+        // A page with 422 shows its form with the error.
+        if (answer.ok || answer.status === 422) html = await answer.text();
       } catch {
         // Submitting the form shows what is wrong, such as an ended session.
       }
@@ -54,7 +55,7 @@ if (document.querySelector(".sidebar")) {
   const find = () => {
     firstResult = null;
     loadSoon(search, (page) => {
-      results.replaceChildren(...(page?.getElementById("results").children ?? []));
+      results.replaceChildren(...(page?.getElementById("results")?.children ?? []));
       firstResult = results.querySelector(".rows a[href^='/']");
       searchStatus.textContent = (firstResult ?? results.querySelector(".empty strong"))?.textContent ?? "";
     });
@@ -114,13 +115,15 @@ if (document.querySelector(".sidebar")) {
   const filterStatus = addStatus(document.querySelector("footer"));
   document.querySelector("main").addEventListener("input", ({ target }) => {
     const form = target.closest("form[method=get][role=search]");
-    if (!form) return;
+    if (!form || target.matches("[data-waits-for-enter]")) return;
     loadSoon(form, (page, url) => {
       const focused = document.activeElement;
       const kept = focused.id && form.contains(focused) ? focused : target;
       const fresh = page?.getElementById(kept.id);
-      if (!fresh) return;
+      // The list must not stay under a filter that it does not match.
+      if (!fresh) return form.requestSubmit();
       replaceAround(kept, fresh);
+      if (!focused.isConnected) kept.focus();
       history.replaceState(null, "", url);
       filterStatus.textContent = document.querySelector("main :is(.sum > p, .empty strong)")?.textContent ?? "";
     });

@@ -34,11 +34,12 @@ pub(crate) fn of_offer(
 ) -> HashMap<String, TranslatedValue> {
     let offered = &invitation.application_role_display_names;
     let keys = access.map_or(&[][..], |access| &access.roles);
-    let applies_below = access.is_some_and(|access| !access.roles_applying_below.is_empty());
+    let passed_down = access.map_or(&[][..], |access| &access.roles_applying_below);
+    let below = keys.iter().zip(offered).filter(|(key, _)| passed_down.contains(key));
+    let below = Vec::from_iter(below.map(|(_, name)| name.clone()));
     let mut in_application = without_user(keys, offered);
     let mut at_organisation = without_user(&invitation.roles, &invitation.role_display_names);
-    // The sentence about the organisations below needs the role that it speaks of.
-    if in_application.is_empty() && (at_organisation.is_empty() || applies_below) {
+    if in_application.is_empty() && at_organisation.is_empty() {
         in_application.clone_from(offered);
     }
     if in_application.is_empty() && at_organisation.is_empty() {
@@ -48,11 +49,10 @@ pub(crate) fn of_offer(
         text: write(languages.find_or_default(locale)),
         english: write(languages.find_or_default(ENGLISH)),
     };
-    let flag = if applies_below { "yes" } else { "" };
     let variables = [
         ("application_roles", translated(&|language| of_application(&in_application, language))),
         ("organisation_roles", translated(&|language| of_organisation(&at_organisation, language))),
-        ("applies_below", translated(&|_| flag.to_owned())),
+        ("roles_applying_below", translated(&|language| of_application(&below, language))),
     ];
     variables.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }

@@ -87,6 +87,7 @@ pub(crate) async fn form_for(
         has_registration: application.as_ref().is_some_and(|it| it.has_registration),
         application: application.map(|it| it.name).unwrap_or_default(),
         has_passkeys: gateway.has_passkeys,
+        is_at_ip_address: !gateway.has_passkeys,
         is_needed: asks_again(next),
         has_mailbox: gateway.has_mailbox && next == "/",
         ..Default::default()
@@ -294,6 +295,7 @@ async fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
         is_needed: asks_again(next),
         kept: typed.kept(),
         has_passkeys: gateway.has_passkeys,
+        is_at_ip_address: !gateway.has_passkeys,
         has_directories: !typed.text("step").is_empty(),
         hides_providers: may_have_providers && providers.is_empty(),
         providers,

@@ -81,7 +81,7 @@ pub fn access(invitation: &Invitation, application: &str) -> String {
     markup_with("join-access", roles.len(), &[("roles", &names), ("application", application)])
 }
 
-/// Says what applies to the offered membership besides its roles: an approval, its beginning and its end.
+/// Says what applies to the offered membership besides its roles: their reach, an approval, its beginning and its end.
 ///
 /// An empty `zone` means the time zone of the page's organisation.
 pub fn terms(invitation: &Invitation, zone: &str, now: Time) -> Vec<String> {
@@ -90,5 +90,6 @@ pub fn terms(invitation: &Invitation, zone: &str, now: Time) -> Vec<String> {
     let from = invitation.membership_valid_from.filter(|from| moment(Some(*from)) > Some(now));
     let from = from.map(|from| say("term-from", from));
     let until = invitation.membership_expires_at.map(|until| say("term-until", until));
-    [approval, from, until].into_iter().flatten().collect()
+    let below = invitation.applies_below.then(|| translate("term-below"));
+    [below, approval, from, until].into_iter().flatten().collect()
 }

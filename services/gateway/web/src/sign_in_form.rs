@@ -23,6 +23,8 @@ pub struct SignInForm {
     /// The typed text of a form whose session had ended.
     pub kept: Vec<(String, String)>,
     pub has_passkeys: bool,
+    /// True to say that passkeys need a host name.
+    pub is_at_ip_address: bool,
     /// True to say that emails stay on this machine, and link to them.
     pub has_mailbox: bool,
     /// True if the platform has directories. Then the page asks for the address first.

@@ -19,11 +19,11 @@ const ACCOUNT: Variable = optional("account_email", Kind::Line);
 
 const APPLICATION_ROLES: Variable = optional("application_roles", Kind::Line);
 const ORGANISATION_ROLES: Variable = optional("organisation_roles", Kind::Line);
-const APPLIES_BELOW: Variable = optional("applies_below", Kind::Flag);
+const ROLES_APPLYING_BELOW: Variable = optional("roles_applying_below", Kind::Line);
 
 /// The variables that the last release does not know.
 pub(crate) const NEW_VARIABLES: [Variable; 3] =
-    [APPLICATION_ROLES, ORGANISATION_ROLES, APPLIES_BELOW];
+    [APPLICATION_ROLES, ORGANISATION_ROLES, ROLES_APPLYING_BELOW];
 
 const INVITATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
@@ -36,7 +36,7 @@ const INVITATION: &[Variable] = &[
     optional("personal_message", Kind::Quotation),
     APPLICATION_ROLES,
     ORGANISATION_ROLES,
-    APPLIES_BELOW,
+    ROLES_APPLYING_BELOW,
 ];
 
 /// A member who has accepted already gets this email, too. Its link then leads to the application, and does not expire.
@@ -51,7 +51,7 @@ const EXISTING: &[Variable] = &[
     optional("personal_message", Kind::Quotation),
     APPLICATION_ROLES,
     ORGANISATION_ROLES,
-    APPLIES_BELOW,
+    ROLES_APPLYING_BELOW,
 ];
 
 const RECEIVED: &[Variable] = &[

@@ -171,7 +171,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("roles", "Teacher, Approver"),
     ("application_roles", "Teacher"),
     ("organisation_roles", "Approver"),
-    ("applies_below", "yes"),
+    ("roles_applying_below", "Teacher"),
     ("requester_name", "Mary Somerville"),
     ("wanted", "Approver"),
     ("reason", "I keep the books.\nSince May."),

@@ -357,8 +357,6 @@ mod tests {
                     ("undecidable", _) => "Noch kann niemand",
                     ("confirms_address", "en") => "is not confirmed yet",
                     ("confirms_address", _) => "noch nicht bestätigt",
-                    ("applies_below", "en") => "also applies in all sub-organisations",
-                    ("applies_below", _) => "gilt auch in allen Unterorganisationen",
                     ("moved", "en") => "You have been moved",
                     ("moved", _) => "hierher versetzt",
                     ("added", "en") => "was added",

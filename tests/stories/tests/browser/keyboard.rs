@@ -75,8 +75,6 @@ async fn switches(grace: &Browser) {
     grace.value("document.querySelector('.switcher').focus()").await;
     grace.type_keys(&Key::Down).await;
     assert_eq!(grace.value(FOCUS).await, "Northfield Trust");
-    grace.check("switcher").await;
-    grace.allow_scripts(true).await;
     grace.type_keys(&Key::Down).await;
     assert_eq!(grace.value(FOCUS).await, "Hillside School");
     grace.escape().await;

@@ -47,7 +47,6 @@ async fn follow(browser: &Browser, clause: &str) {
     match verb.to_lowercase().as_str() {
         "open" => browser.open(object).await,
         "press" => browser.press(quoted[0]).await,
-        "choose" => browser.choose_option(quoted[0]).await,
         "enter" => {
             if object.ends_with("a new password twice") {
                 quoted.extend([PASSWORD; 2]);

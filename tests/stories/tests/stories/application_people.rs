@@ -443,7 +443,9 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     assert_eq!(submit(&format!("{page}/change"), &change).await.status, 303);
     let shown = scene.owner.open_with_cookie(&page, &cookie).await;
     assert!(!shown.contains(WARNING) && shown.contains("Wiki (User)"), "{shown}");
-    assert!(scene.owner.open(&link).await.1.contains("Wiki (User)"));
+    assert!(
+        scene.owner.open(&link).await.1.contains("Wiki</strong>, you get the role <strong>User<")
+    );
     let reissue = format!("/api/organisation-invitations/{id}/reissue");
     scene.owner.post(&reissue, &json!({})).await.expect(200);
     assert!(scene.platform.nth_mail_to(EVE, 2).await.contains("to use Wiki"));

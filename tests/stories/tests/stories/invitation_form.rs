@@ -103,6 +103,7 @@ async fn each_organisation_answers_for_itself() {
     assert!(status == 422 && page.contains("name=\"only_elsewhere\""), "{page}");
     let (at_hillside, at_oakwood) = page.split_once(">Oakwood</a></h2>").expect("a report");
     assert!(at_hillside.contains("ada@example.com:</strong> Invited"), "{page}");
+    assert!(at_oakwood.contains("ada@example.com:</strong> Enter the institution"), "{page}");
     assert!(at_oakwood.contains(&format!("value=\"{oakwood}\" checked")), "{page}");
 
     let corrected = [("also", &**oakwood), ("only_elsewhere", "1"), ("institution", "Oxford")];
@@ -112,5 +113,30 @@ async fn each_organisation_answers_for_itself() {
     for (school, name) in [(hillside, "Hillside"), (oakwood, "Oakwood")] {
         assert_eq!(trust.invitations(school).await.len(), 1);
         assert_eq!(emails.iter().filter(|email| email.contains(name)).count(), 1);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_role_of_the_same_name_in_another_tenant_is_not_offered() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let mut schools = Vec::new();
+    for permission in ["organisations.read", "members.remove"] {
+        let root = owner.create_organisation("Trust", None).await;
+        let role = json!({ "key": "helper", "permissions": [permission] });
+        owner.post(&format!("/api/organisations/{root}/roles"), &role).await.expect(201);
+        schools.push(owner.create_organisation("School", Some(&root)).await);
+    }
+    let head = platform.member(&owner, &schools[0], "head@example.com", "admin").await;
+    let second = owner.invite(&schools[1], "head@example.com", "admin").await;
+    head.set_state(&second, "accepted").await.expect(200);
+    let browser = platform.anonymous();
+    let cookie = browser.sign_in_at_the_page("head@example.com", PASSWORD).await;
+    let url = browser.url(&format!("/invite/{}", schools[0]));
+    for (role, status) in [("helper", 422), ("user", 201)] {
+        let form = [("email", ADA), ("role", role), ("only_elsewhere", "1"), ("also", &schools[1])];
+        let answer = browser.submit_with_cookie(&url, &form, &cookie).await;
+        assert_eq!(answer.status, status, "{}", answer.page);
+        assert_eq!(answer.page.contains("This role is not the same there"), status == 422);
     }
 }

@@ -79,10 +79,10 @@ async fn the_email_says_when_a_role_applies_below() {
     let head = json!({ "key": "head", "display_name": "Head", "applies_below": true });
     owner.post(&format!("/api/applications/{studio}/roles"), &head).await.expect(201);
     for (locale, words) in [
-        ("en", "to Studio as Head, at Trust. Your access to Studio also applies in all sub-org"),
-        ("de", "zu Studio als Head bei Trust ein. Ihr Zugang zu Studio gilt auch"),
-        ("es", "a usar Studio como Head, en Trust. Su acceso a Studio también"),
-        ("fr", "à utiliser Studio comme Head, au sein de Trust. Votre accès à Studio vaut aussi"),
+        ("en", "to Studio as Head, at Trust. You also get access as Head in all sub-org"),
+        ("de", "zu Studio als Head bei Trust ein. Als Head haben Sie auch"),
+        ("es", "a usar Studio como Head, en Trust. También tendrá acceso como Head"),
+        ("fr", "à utiliser Studio comme Head, dans l’organisation Trust. Vous aurez aussi"),
     ] {
         let email = format!("{locale}@example.com");
         let body = json!({
@@ -94,5 +94,5 @@ async fn the_email_says_when_a_role_applies_below() {
     }
     owner.invite(&root, "ada@example.com", "user").await;
     let mail = platform.nth_mail_to("ada@example.com", 1).await;
-    assert!(mail.contains("to join Trust as Member.") && !mail.contains("applies"), "{mail}");
+    assert!(mail.contains("to join Trust as Member.") && !mail.contains("sub-org"), "{mail}");
 }

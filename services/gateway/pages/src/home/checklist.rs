@@ -96,6 +96,8 @@ struct Progress {
     is_customer: bool,
     /// The first of its own applications that people can sign in to.
     application: Option<String>,
+    /// The path of that application, if it is the example, which needs no settings.
+    example_path: Option<String>,
     has_first_sign_in: bool,
     has_invited: bool,
     has_branding: bool,
@@ -125,8 +127,11 @@ impl Progress {
         )?;
         let mut usable = usable.into_inner().applications;
         usable.retain(|it| !it.redirect_urls.is_empty());
-        let application =
-            usable.iter().find(|it| it.organisation_id == *id).map(|it| it.id.clone());
+        let first = usable.iter().find(|it| it.organisation_id == *id);
+        let application = first.map(|it| it.id.clone());
+        let path = first
+            .and_then(|it| it.initiate_login_url.strip_prefix(&*gateway.public_url.to_string()));
+        let example_path = path.filter(|path| path.starts_with("/example?")).map(str::to_owned);
         let has_first_sign_in = match application.clone() {
             Some(application_id) => {
                 let request = PreviewSignInRequest { application_id };
@@ -144,6 +149,7 @@ impl Progress {
             is_customer: usable.iter().any(|it| it.organisation_id != *id),
             application,
             example: ExampleButton::new(gateway, id),
+            example_path,
             has_first_sign_in,
             has_invited: invited.get_ref().invitations.iter().any(|it| it.invitee_id != me),
             has_branding: branding
@@ -173,7 +179,10 @@ impl Progress {
                     example: self.example.clone().filter(|_| application.is_none()),
                     ..step("application-add", "home-step-application", add, application.is_some())
                 },
-                step("home-try", "home-step-try", connect, self.has_first_sign_in),
+                match self.example_path.clone() {
+                    None => step("home-try", "home-step-try", connect, self.has_first_sign_in),
+                    path => step("home-try", "home-step-try.example", path, self.has_first_sign_in),
+                },
             ]);
         }
         let invite = organisation.map(|id| format!("/invite/{id}"));

@@ -233,7 +233,15 @@ pub(super) async fn show(
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
         content.typed.role = content.offers.first_choice(&content.tabs.organisation).to_owned();
     }
-    if is_blank && let Some(only) = content.offers.only_application(&content.tabs) {
+    // The organisations beside this one cannot use an application that it owns.
+    let here = &content.tabs.organisation;
+    let owns_one = content
+        .offers
+        .applications
+        .iter()
+        .any(|application| application.organisation_id == here.id);
+    let may_preselect = is_blank && !(content.typed.is_only_elsewhere && owns_one && !here.root);
+    if may_preselect && let Some(only) = content.offers.only_application(&content.tabs) {
         content.typed.application = only.application_id;
         content.typed.application_roles = only.application_roles;
     }

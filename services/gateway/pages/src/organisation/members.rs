@@ -207,9 +207,15 @@ pub(super) fn access_in_words(application: &MemberApplication) -> String {
     }
 }
 
-/// Names the applications of a member, or the one that an invited person is offered.
-fn access_of(member: &Membership) -> Vec<String> {
-    member.applications.iter().chain(&member.offered_applications).map(access_in_words).collect()
+/// Returns the applications of a member, or the one that an invited person is offered.
+fn access_of(member: &Membership) -> Vec<&MemberApplication> {
+    member.applications.iter().chain(&member.offered_applications).collect()
+}
+
+/// Names an application with the roles in it, without saying which of them apply below.
+fn access_in_short(application: &MemberApplication) -> String {
+    let roles = application_role_list(&application.role_display_names);
+    format!("{}: {roles}", kernel::isolate(&application.display_name))
 }
 
 /// Returns the icon and the message that say whether a member has an app or a passkey, where that is known.

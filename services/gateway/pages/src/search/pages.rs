@@ -1,7 +1,11 @@
 //! Finds pages of the console by their titles.
 
 use api::organisation::v1::ListOrganisationsRequest;
-use gateway_web::{http::clients::Gateway, translate};
+use gateway_web::{
+    http::clients::Gateway,
+    language::{Reader, enter_console},
+    translate,
+};
 use kernel::{search_terms, words};
 use service::Auth;
 
@@ -23,7 +27,12 @@ pub(super) async fn find(
 ) -> Vec<FoundPage> {
     let mut pages = Vec::new();
     if let Some(tabs) = read_tabs(gateway, person, organisation).await {
-        pages.extend(tabs.pages().into_iter().map(|(path, title)| FoundPage {
+        // Some languages have this page but no console. Their readers know the titles in the console's language.
+        let titled = Reader::current().scope(|| {
+            enter_console();
+            tabs.pages()
+        });
+        pages.extend(titled.into_iter().map(|(path, title)| FoundPage {
             path,
             title,
             organisation: tabs.organisation.display_name.clone(),

@@ -1,6 +1,6 @@
 use askama::Template;
 use gateway_web::translate;
-use kernel::Permission::{OrganisationsUpdate, RolesManage, TemplatesRead};
+use kernel::Permission::{InvitationsCreate, OrganisationsUpdate, RolesManage, TemplatesRead};
 
 use super::Tabs;
 use crate::rights::is_locked;
@@ -19,13 +19,14 @@ impl Tabs {
         SettingsMenu { tabs: self, current }
     }
 
-    /// Returns the tabs and the settings that the person may use: the path of each, and its title.
+    /// Returns the pages that the person may use: the path of each, and its title.
     pub fn pages(&self) -> Vec<(String, String)> {
         let tabs = self.visible().map(|tab| (self.href(tab), translate(self.title(tab.name))));
         let settings = self.settings().filter(|(path, _)| !path.is_empty()).map(|(path, title)| {
             (format!("/organisations/{}/settings{path}", self.organisation.id), translate(title))
         });
-        tabs.chain(settings).collect()
+        let invite = (format!("/invite/{}", self.organisation.id), translate("invite-people"));
+        tabs.chain(self.may_add(InvitationsCreate).then_some(invite)).chain(settings).collect()
     }
 
     /// Returns the settings that the person may use: the end of each page's path, and the message of its title.

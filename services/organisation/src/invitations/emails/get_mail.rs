@@ -116,10 +116,13 @@ async fn find_all(
         let role_display_names = roles.names(at, invitation.roles.split_whitespace());
         let offered_application =
             application.as_ref().and_then(|application| offered.of(invitation, application));
-        let application_role_display_names = offered_application
-            .iter()
-            .flat_map(|access| access.role_display_names.clone())
-            .collect();
+        let application_role_display_names = match (&offered_application, application) {
+            (Some(access), _) => access.role_display_names.clone(),
+            (None, Some(application)) => {
+                offered.named.names(application.id, invitation.application_roles.split_whitespace())
+            }
+            (None, None) => Vec::new(),
+        };
         let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
         let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));

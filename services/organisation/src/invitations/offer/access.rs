@@ -13,7 +13,7 @@ use crate::{
 
 /// The application roles of many invitations.
 pub(crate) struct OfferedAccess {
-    named: role::ByPlace,
+    pub named: role::ByPlace,
     assigned: Vec<role::Model>,
 }
 
@@ -35,7 +35,7 @@ impl OfferedAccess {
         Ok(Self { named, assigned })
     }
 
-    /// Returns the access as the invitee will hold it. `None` if they get no role.
+    /// Returns the access as the invitee will hold it. `None` if they get no role, or if a named one is gone.
     pub(crate) fn of(
         &self,
         invitation: &invitation::Model,

@@ -1,4 +1,7 @@
-use api::organisation::v1::{Application, CreateApplicationRequest, UpdateApplicationRequest};
+use api::organisation::v1::{
+    Application, CreateApplicationRequest, ListRolesRequest, Role, UpdateApplicationRequest,
+    UpdateRoleRequest,
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -11,6 +14,7 @@ use gateway_web::{
 use prost_types::FieldMask;
 
 use super::creator_access;
+use crate::rights::list_roles;
 
 /// The button that registers the example application.
 #[derive(Clone, Template)]
@@ -72,6 +76,23 @@ pub(super) async fn register(
         ..Default::default()
     };
     applications.update_application(request).await?;
+    let of_application =
+        ListRolesRequest { application_id: application.id.clone(), ..Default::default() };
+    let teacher =
+        list_roles(&gateway, &person, of_application).await?.pop().ok_or_else(Problem::internal)?;
+    let request = UpdateRoleRequest {
+        role: Some(Role {
+            id: teacher.id,
+            display_name: "Teacher".to_owned(),
+            permissions: vec!["lessons.read".to_owned()],
+            ..Default::default()
+        }),
+        update_mask: Some(FieldMask {
+            paths: ["display_name", "permissions"].map(str::to_owned).into(),
+        }),
+        ..Default::default()
+    };
+    gateway.roles(person.clone()).update_role(request).await?;
     // If this fails, the person can still ask for access when they sign in.
     creator_access::obtain(&gateway, &person, &application).await;
     Ok(Redirect::to("/"))

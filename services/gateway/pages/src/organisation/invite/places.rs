@@ -1,6 +1,8 @@
 //! One form that invites into several organisations. Each of them gets an invitation of its own.
 
-use api::organisation::v1::{ListOrganisationsResponse, Organisation};
+use std::collections::BTreeMap;
+
+use api::organisation::v1::{ListOrganisationsResponse, ListRolesRequest, Organisation};
 use gateway_web::{FormErrors, FormRejection, http::clients::Gateway, translate, translate_with};
 use kernel::Permission;
 use service::Auth;
@@ -11,7 +13,11 @@ use super::{
     recipients::{MAX_PEOPLE, Recipient},
     results::{Results, invite},
 };
-use crate::{answers::Answer, rights::list_others_with, tabs::Tabs};
+use crate::{
+    answers::Answer,
+    rights::{list_others_with, list_roles},
+    tabs::Tabs,
+};
 
 /// The organisations that the form lists.
 pub(super) const LISTED: u8 = 100;
@@ -22,6 +28,7 @@ pub(super) struct Report {
     pub name: String,
     pub answers: Vec<Answer>,
     pub gives_no_access: bool,
+    pub needs_approval: bool,
 }
 
 /// Lists the other organisations into which a form of this one can invite.
@@ -74,35 +81,68 @@ pub(super) async fn invite_at_each(
 ) -> Result<Results, FormRejection> {
     let others = list_others(gateway, person, tabs, LISTED).await?.organisations;
     let places = choose(&tabs.organisation, others, typed, recipients.len())?;
+    let shown_role = find_role(gateway, person, &tabs.organisation.id, &typed.role).await?;
     let mut reports = Vec::new();
-    let mut errors = FormErrors::default();
+    // Each field and sentence, with the organisations that have said it.
+    let mut refusals = BTreeMap::<_, Vec<_>>::new();
     let mut left = Vec::new();
     for Organisation { id, display_name: name, .. } in places {
-        let outcome = invite(gateway, person, &id, typed, recipients.clone()).await;
-        let results = outcome.unwrap_or_else(|problem| {
-            let mut failed = Results { left: recipients.clone(), ..Default::default() };
-            failed.errors.add("email", translate_with("problem-other", "detail", &problem.detail));
-            failed
+        let refused = |field, sentence| Results {
+            left: recipients.clone(),
+            errors: FormErrors::one(field, sentence),
+            ..Default::default()
+        };
+        let attempt = async {
+            // In another root, the same key can name a role with other rights than the form has shown.
+            if find_role(gateway, person, &id, &typed.role).await? != shown_role {
+                return Ok(refused("role", translate("invite-elsewhere.other-role")));
+            }
+            invite(gateway, person, &id, typed, recipients.clone()).await
+        };
+        let results = attempt.await.unwrap_or_else(|problem| {
+            refused("email", translate_with("problem-other", "detail", &problem.detail))
         });
         for (field, sentence) in results.errors.all() {
-            if errors.all().all(|known| known != (field, sentence)) {
-                errors.add(field, sentence.to_owned());
-            }
+            refusals.entry((field.to_owned(), sentence.to_owned())).or_default().push(name.clone());
         }
         if results.left.is_empty() {
             typed.others.retain(|other| *other != id);
             typed.is_only_elsewhere |= id == tabs.organisation.id;
         }
         let gives_no_access = results.gives_no_access() || results.offers_no_access;
-        reports.push(Report { id, name, answers: answers(&results), gives_no_access });
+        let needs_approval = results.invited.iter().any(|invitation| invitation.approval_required);
+        reports.push(Report {
+            id,
+            name,
+            answers: answers(&results),
+            gives_no_access,
+            needs_approval,
+        });
         left.extend(results.left);
     }
     recipients.retain(|recipient| left.contains(recipient));
+    let mut errors = FormErrors::default();
+    for ((field, sentence), names) in refusals {
+        errors.add(&field, format!("{}: {sentence}", names.join(", ")));
+    }
     Ok(Results { reports, errors, left: recipients, ..Default::default() })
 }
 
+/// Returns the id of the role that a key names at an organisation.
+async fn find_role(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    key: &str,
+) -> Result<Option<String>, Status> {
+    let request =
+        ListRolesRequest { organisation_id: organisation.to_owned(), ..Default::default() };
+    let roles = list_roles(gateway, person, request).await?;
+    Ok(roles.into_iter().find(|role| role.key == key).map(|role| role.id))
+}
+
 fn answers(results: &Results) -> Vec<Answer> {
-    let Results { invited, pending, members, changed, errors, .. } = results;
+    let Results { invited, pending, members, changed, left, errors, .. } = results;
     let done = |email: &str, message| Answer::of(email, email, Ok(translate(message)), &[]);
     let mut answers = Vec::from_iter(invited.iter().map(|new| done(&new.email, "members-invited")));
     answers.extend(pending.iter().map(|old| done(&old.email, "invite-elsewhere.pending")));
@@ -110,7 +150,10 @@ fn answers(results: &Results) -> Vec<Answer> {
     answers.extend(members.iter().map(|email| done(email, "invite-elsewhere.member")));
     answers.extend(errors.all().map(|(field, sentence)| Answer {
         key: field.to_owned(),
-        name: translate("invite-rest"),
+        name: match &**left {
+            [only] => only.email.clone(),
+            _ => translate("invite-rest"),
+        },
         is_done: false,
         words: sentence.to_owned(),
     }));

@@ -3,7 +3,7 @@
 use gateway_web::{FormErrors, translate};
 
 use super::{
-    Invite,
+    Invite, TypedInvitation,
     recipients::{Recipient, read_recipients},
 };
 
@@ -27,7 +27,7 @@ impl Invite {
         }
         let missing: Vec<_> = FIELDS
             .into_iter()
-            .filter(|(field, _)| self.is_required(field) && self.lacks(field, &people))
+            .filter(|(field, _)| self.is_required(field) && lacks(&self.typed, field, &people))
             .collect();
         let mut errors = FormErrors::default();
         for (field, sentence) in self.errors.all() {
@@ -46,16 +46,25 @@ impl Invite {
         self.errors = errors;
         self
     }
+}
 
-    /// Returns true if the invitation of one of these people would have no value for the field.
-    fn lacks(&self, field: &str, people: &[Recipient]) -> bool {
-        let typed = &self.typed;
-        match field {
-            "first_name" if typed.has_name() => typed.first_name.is_empty(),
-            "last_name" if typed.has_name() => typed.last_name.is_empty(),
-            "first_name" => people.iter().any(|it| it.name.first.is_empty()),
-            "last_name" => people.iter().any(|it| it.name.last.is_empty()),
-            _ => typed.institution.is_empty(),
-        }
+/// Returns the sentence for a field that the service has refused, if the cause is that it is empty.
+pub(super) fn explain_empty(
+    typed: &TypedInvitation,
+    field: &str,
+    person: &Recipient,
+) -> Option<String> {
+    let (_, message) = FIELDS.iter().find(|(name, _)| *name == field)?;
+    lacks(typed, field, std::slice::from_ref(person)).then(|| translate(message))
+}
+
+/// Returns true if the invitation of one of these people would have no value for the field.
+fn lacks(typed: &TypedInvitation, field: &str, people: &[Recipient]) -> bool {
+    match field {
+        "first_name" if typed.has_name() => typed.first_name.is_empty(),
+        "last_name" if typed.has_name() => typed.last_name.is_empty(),
+        "first_name" => people.iter().any(|it| it.name.first.is_empty()),
+        "last_name" => people.iter().any(|it| it.name.last.is_empty()),
+        _ => typed.institution.is_empty(),
     }
 }

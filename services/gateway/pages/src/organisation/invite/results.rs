@@ -17,7 +17,7 @@ use service::Auth;
 
 use super::{
     TypedInvitation, member::give_at_once, name::Name, offers::Offers, places::Report,
-    recipients::Recipient,
+    recipients::Recipient, required::explain_empty,
 };
 use crate::{form_messages, organisation::attributes::parse_lines, tabs::Tabs};
 
@@ -120,7 +120,8 @@ pub(super) async fn invite(
         }
         for (field, sentence) in of_fields.all() {
             if results.errors.of(field).is_none() {
-                results.errors.add(field, sentence.to_owned());
+                let missing = explain_empty(typed, field, &recipient);
+                results.errors.add(field, missing.unwrap_or_else(|| sentence.to_owned()));
             }
         }
         results.left.push(recipient);
@@ -171,6 +172,10 @@ async fn create(
         },
         false => recipient.name.clone(),
     };
+    let request_key = match typed.others.iter().any(|other| other == organisation) {
+        true => format!("{organisation} {}", recipient.email),
+        false => recipient.email.clone(),
+    };
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: organisation.to_owned(),
@@ -192,10 +197,7 @@ async fn create(
             membership_expires_at: days::end_of(&typed.ends),
             ..Default::default()
         }),
-        request_id: request_id_for(
-            &typed.request_id,
-            &format!("{organisation} {}", recipient.email),
-        ),
+        request_id: request_id_for(&typed.request_id, &request_key),
         ..Default::default()
     };
     let mut invitations = gateway.invitations(person.clone());
