@@ -334,7 +334,6 @@ join-access =
         [one] die Rolle
        *[other] die Rollen
     } <strong>{ $roles }</strong>.
-join-application = Sie können dann die Anwendung <strong>{ $application }</strong> nutzen.
 join-continue = Als { $person } fortfahren
 join-stay = Als { $person } angemeldet bleiben
 term-approval = Nachdem Sie angenommen haben, muss jemand in der Organisation Ihre Mitgliedschaft genehmigen.
@@ -1090,7 +1089,7 @@ access-ask-about = Wer entscheiden kann, bekommt eine E-Mail. Sie bekommen eine,
 access-ask-application = Zugang zu { $application } beantragen
 access-ask-unusable = Sie sind in keiner Organisation Mitglied, die diese Anwendung nutzt. Bitten Sie deren Betreiber um eine Einladung.
 access-invitation = Nehmen Sie Ihre Einladung an, um mit { $application } fortzufahren
-access-invitation-application = Sie gilt für { $application }.
+access-invitation-application = Die Einladung gilt für { $application }.
 access-ask-hidden = Beantragen Sie den Zugang in der Anwendung
     .about = Mit Ihren Rollen sehen Sie die Rollen und Anwendungen hier nicht. Öffnen Sie die Anwendung, die Sie brauchen, und melden Sie sich an: Dort können Sie den Zugang beantragen.
     .next = Zu Ihren Anträgen

@@ -334,7 +334,6 @@ join-access =
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
-join-application = You can then use the application <strong>{ $application }</strong>.
 join-continue = Continue as { $person }
 join-stay = Stay signed in as { $person }
 term-approval = After you accept, somebody at the organisation must approve your membership.
@@ -1090,7 +1089,7 @@ access-ask-about = People who can decide get an email. You get one when they hav
 access-ask-application = Ask for access to { $application }
 access-ask-unusable = You are not a member of an organisation that uses this application. Ask the people who run it for an invitation.
 access-invitation = Accept your invitation to continue to { $application }
-access-invitation-application = It is for { $application }.
+access-invitation-application = The invitation is for { $application }.
 access-ask-hidden = Ask from the application
     .about = Your roles do not let you see the roles and applications here. Open the application that you need and sign in: there you can ask for access to it.
     .next = Go to your requests

@@ -334,7 +334,6 @@ join-access =
         [one] el rol
        *[other] los roles
     } <strong>{ $roles }</strong>.
-join-application = Después podrá usar la aplicación <strong>{ $application }</strong>.
 join-continue = Continuar como { $person }
 join-stay = Mantener la sesión como { $person }
 term-approval = Cuando acepte, alguien de la organización deberá aprobar su incorporación.
@@ -1092,7 +1091,7 @@ access-ask-about = Quienes pueden decidir recibirán un correo. Usted recibirá 
 access-ask-application = Solicitar acceso a { $application }
 access-ask-unusable = No es miembro de ninguna organización que use esta aplicación. Pida una invitación a sus responsables.
 access-invitation = Acepte su invitación para acceder a { $application }
-access-invitation-application = Es para { $application }.
+access-invitation-application = La invitación es para { $application }.
 access-ask-hidden = Solicítelo desde la aplicación
     .about = Sus roles no le permiten ver los roles ni las aplicaciones de aquí. Abra la aplicación que necesita e inicie sesión: allí podrá solicitar acceso.
     .next = Ir a sus solicitudes

@@ -334,7 +334,6 @@ join-access =
         [one] le rôle
        *[other] les rôles
     } <strong>{ $roles }</strong>.
-join-application = Vous pourrez ensuite utiliser l’application <strong>{ $application }</strong>.
 join-continue = Continuer avec le compte { $person }
 join-stay = Rester sur le compte { $person }
 term-approval = Une fois l’invitation acceptée, une personne de l’organisation devra approuver votre adhésion.
@@ -1093,7 +1092,7 @@ access-ask-about = Les personnes habilitées à décider reçoivent un e-mail. V
 access-ask-application = Demander l’accès à { $application }
 access-ask-unusable = Vous n’êtes membre d’aucune organisation qui utilise cette application. Demandez une invitation à ses responsables.
 access-invitation = Acceptez votre invitation pour accéder à { $application }
-access-invitation-application = Elle concerne { $application }.
+access-invitation-application = L’invitation concerne { $application }.
 access-ask-hidden = Faites la demande depuis l’application
     .about = Vos rôles ne vous permettent pas de voir les rôles et les applications ici. Ouvrez l’application dont vous avez besoin et connectez-vous : vous pourrez y demander l’accès.
     .next = Voir vos demandes

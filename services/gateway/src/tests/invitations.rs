@@ -414,3 +414,11 @@ async fn the_second_of_two_editors_sees_what_has_changed_and_keeps_their_text() 
     page.says(">Mine</textarea>");
     page.says("name=\"etag\" value=\"4\"");
 }
+
+#[tokio::test]
+async fn the_example_application_is_registered_only_where_it_is_served() {
+    let double = Double::start().await;
+    let page = submit_signed_in(&double.gateway, "/organisations/o1/example-application", "").await;
+    page.is_page(StatusCode::NOT_FOUND);
+    assert!(!double.calls().iter().any(|call| call.contains("pplication")), "{:?}", double.calls());
+}

@@ -75,7 +75,7 @@ pub fn access(invitation: &Invitation, application: &str) -> String {
         return String::new();
     }
     if roles.is_empty() {
-        return markup_with("join-application", 1, &[("application", application)]);
+        return markup_with("access-invitation-application", 1, &[("application", application)]);
     }
     let names = application_role_list(roles);
     markup_with("join-access", roles.len(), &[("roles", &names), ("application", application)])

@@ -117,7 +117,10 @@ async fn an_import_grants_the_application_role_in_its_role_column() {
     browser.press("Send the invitations").await;
     for (email, role) in [(ADA, "Head of year"), ("bob@example.com", "User")] {
         let (_, page) = school.owner.open(&school.platform.link_mailed_to(email).await).await;
-        assert!(page.contains(&format!("Timetable ({role})")), "{page}");
+        assert!(
+            page.contains(&format!("Timetable</strong>, you get the role <strong>{role}<")),
+            "{page}"
+        );
     }
 }
 

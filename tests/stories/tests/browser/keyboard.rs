@@ -79,7 +79,9 @@ async fn switches(grace: &Browser) {
     assert_eq!(grace.value(FOCUS).await, "Hillside School");
     grace.escape().await;
     assert_eq!(grace.value("document.activeElement.className").await, "switcher");
-    grace.press("Northfield Trust").await;
+    grace.type_keys(&Key::Down).await;
+    grace.type_keys(&Key::Enter).await;
+    grace.sees("Include sub-organisations").await;
     assert_eq!(
         grace.value("document.title.split(' – ').slice(0, 2).join()").await,
         "Members,Northfield Trust"

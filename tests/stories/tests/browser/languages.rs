@@ -18,6 +18,7 @@ struct Words {
     tag: &'static str,
     open: &'static str,
     role: &'static str,
+    role_in_email: &'static str,
     two_days: &'static str,
     accept: &'static str,
     problem: &'static str,
@@ -27,6 +28,7 @@ const WELSH: Words = Words {
     tag: "cy",
     open: "Agor y gwahoddiad",
     role: "Aelod",
+    role_in_email: "Aelod",
     two_days: "am ddau ddiwrnod",
     accept: "Derbyn ac ymuno",
     problem: "Mae problem",
@@ -36,6 +38,7 @@ const FRENCH: Words = Words {
     tag: "fr",
     open: "Ouvrir l’invitation",
     role: "Membre",
+    role_in_email: "Utilisateur",
     two_days: "2 jours",
     accept: "Accepter et rejoindre",
     problem: "problème",
@@ -60,7 +63,7 @@ async fn invitees_go_from_the_email_to_the_application_in_welsh_and_french() {
         let ada = Browser::start("en").await;
         ada.open_email(&mails[0].html()).await;
         ada.check_email(&format!("{}-email", words.tag)).await;
-        reads(&ada, words.tag, &[words.role]).await;
+        reads(&ada, words.tag, &[words.role_in_email]).await;
         ada.press(words.open).await;
         ada.check(&format!("{}-invitation", words.tag)).await;
         reads(&ada, words.tag, &[words.role, words.two_days]).await;

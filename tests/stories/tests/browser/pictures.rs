@@ -67,7 +67,7 @@ async fn the_example_shows_what_the_manuals_pictures_need() {
     grace.open(&visitor.url(&format!("/organisations/{school}/invitations"))).await;
     take(&grace, "invitations", 640, "Dorothy Vaughan").await;
     grace.press("Invite people").await;
-    take(&grace, "invite", 920, "Head of school").await;
+    take(&grace, "invite", 1020, "Head of school").await;
     drop(grace);
 
     let staff = Browser::start("en").await;

@@ -106,7 +106,7 @@ async fn invitees_and_visitors_reach_a_third_party_client() {
     let person = Browser::start("en").await;
     let link = service.platform.link_mailed_to(VET).await;
     person.open(&link).await;
-    person.sees("Partners (Chair, Reviewer, User)").await;
+    person.sees("Partners, you get the roles Chair, Reviewer, User").await;
     choose_password(&person, "Accept and join").await;
     assert_eq!(claims(&person).await["userinfo"]["roles"], json!(["chair", "reviewer", "user"]));
     // An external person sees their portal, and nothing else.

@@ -448,7 +448,7 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     );
     let reissue = format!("/api/organisation-invitations/{id}/reissue");
     scene.owner.post(&reissue, &json!({})).await.expect(200);
-    assert!(scene.platform.nth_mail_to(EVE, 2).await.contains("to use Wiki"));
+    assert!(scene.platform.nth_mail_to(EVE, 2).await.contains("to Wiki as User"));
 
     // A member gets the role at once, and only once.
     let member = [("email", ADA), ("role", "user"), ("application", &entry)];

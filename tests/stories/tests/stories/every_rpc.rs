@@ -432,6 +432,7 @@ fn message<'a>(
     let mut filled = DynamicMessage::new(descriptor.clone());
     for field in descriptor.fields() {
         let value = match field.kind() {
+            _ if field.name() == "newer_variables" => continue,
             _ if field.is_map() => variables(),
             Kind::String if field.name() == "paths" => {
                 Value::List(vec![Value::String(text("paths").to_owned())])

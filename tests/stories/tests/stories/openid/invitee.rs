@@ -51,10 +51,11 @@ async fn the_only_application_is_preselected() {
     let mut owner = Browser::of(&scene);
     owner.sign_in_with_password(OWNER).await;
     let form = format!("/invite/{}", scene.school);
-    let selected = format!("value=\"{} user\" selected", wiki.id);
+    let selected = format!("value=\"{} *\" checked", wiki.id);
     assert!(owner.open(&form).await.body.contains(&selected));
     let import = format!("/organisations/{}/imports", scene.school);
-    assert!(owner.open(&import).await.body.contains(&selected));
+    let entry = format!("value=\"{} user\" selected", wiki.id);
+    assert!(owner.open(&import).await.body.contains(&entry));
 
     // The choice of no application is kept.
     assert!(!owner.submit(&form, &[("application", "")]).await.body.contains(&selected));

@@ -22,19 +22,13 @@ join-access =
         [one] rôl
        *[other] rolau
     } <strong>{ $roles }</strong>.
-join-organisation-roles =
-    { $count ->
-        [one] Rôl
-       *[other] Rolau
-    } yn y sefydliad
 join-password = Dewiswch gyfrinair
 join-accept = Derbyn ac ymuno
 join-decline = Nid wyf am ymuno
 join-decline-about = Daw’r gwahoddiad i ben ar unwaith. I ymuno yn nes ymlaen, bydd angen un newydd arnoch.
-join-about = Am y gwahoddiad hwn
 invited-by = Gwahoddwyd gan
-invited-address = Cyfeiriad a wahoddwyd
-link-works = Mae’r ddolen yn gweithio
+link-works-for = Mae’r ddolen yn gweithio { $duration }.
+passkey-needs-name = Nid oes cyfrinallweddi yma, gan nad oes enw gan y wefan.
 time-for = am gyfnod
     .days =
         { $count ->
