@@ -330,7 +330,7 @@ async fn her_administrator_counts_unless_she_has_another_tenant() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn only_a_suspended_customers_administrators_get_the_message_at_the_sign_in() {
+async fn only_administrators_read_a_suspensions_message_at_the_sign_in() {
     let (platform, owner, school) = school(&[]).await;
     let class = owner.create_organisation("Class", Some(&school)).await;
     let callback = "https://wiki.example/callback";

@@ -39,8 +39,11 @@ pub(super) async fn find(
         }));
     }
     for (path, title) in [("/", "home-title"), ("/account", "account-title")] {
-        let (path, title) = (path.to_owned(), translate(title));
-        pages.push(FoundPage { path, title, organisation: String::new() });
+        pages.push(FoundPage {
+            path: path.to_owned(),
+            title: translate(title),
+            organisation: String::new(),
+        });
     }
     let terms = search_terms(query);
     pages.retain(|page| {

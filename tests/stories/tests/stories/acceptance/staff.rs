@@ -106,7 +106,8 @@ async fn a_form_invites_the_other_personas(example: &Example) {
         grace.open("/").await;
         grace.follow("Invite people").await;
         let classroom = example.id("applications.classroom");
-        let (choice, roles) = (format!("{classroom} *"), format!("roles-{classroom}"));
+        let choice = format!("{classroom} *");
+        let roles = format!("roles-{classroom}");
         let details = [
             ("first_name", "Emmy"),
             ("last_name", "Noether"),

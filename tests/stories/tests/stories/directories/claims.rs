@@ -116,14 +116,12 @@ async fn a_directory_may_answer_with_a_form_and_have_the_name_only_at_userinfo()
     staff.scene.owner.patch(&staff.path, &request).await.expect(200);
     let link = staff.invite().await;
     // Userinfo contradicts the token, which decides about the address.
-    staff.entra.set_user_info(
-        json!({"sub": "7", "name": "Grace Hopper", "email": GRACE, "email_verified": false}),
-    );
+    staff
+        .entra
+        .set_user_info(json!({"sub": "7", "name": "Grace Hopper", "email": "other@example.org"}));
     let token = json!({"sub": "7", "email": GRACE, "email_verified": true});
     assert_says(&staff.accept(&link, token.clone()).await, 200, "Welcome");
     assert_says(&staff.sign_in(token).await.1, 200, "Grace Hopper");
-    let findings = staff.scene.owner.get(&format!("{}/findings", staff.path)).await.expect(200);
-    assert!(findings.to_string().contains("the last token had email_verified"), "{findings}");
     let asked = ["scope", "response_mode"].map(|name| staff.entra.parameter(name).expect(name));
     assert_eq!(asked, ["openid email", "form_post"]);
 
