@@ -422,3 +422,12 @@ async fn the_example_application_is_registered_only_where_it_is_served() {
     page.is_page(StatusCode::NOT_FOUND);
     assert!(!double.calls().iter().any(|call| call.contains("pplication")), "{:?}", double.calls());
 }
+
+#[tokio::test]
+async fn an_invitation_without_the_inviters_name_says_only_when() {
+    let double = Double::start().await;
+    for (name, label) in [("Grace", "<dt>Invited by</dt><dd>Grace, "), ("", "<dt>Invited</dt>")] {
+        double.change(|invitation| invitation.inviter_display_name = name.to_owned());
+        browse_signed_in(&double.gateway, "/organisations/o1/invitations/i1").await.says(label);
+    }
+}

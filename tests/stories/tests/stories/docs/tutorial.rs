@@ -12,14 +12,14 @@ async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
     let ((_, start), blocks) = blocks.split_first().unwrap();
     assert!(super::read("README.md").contains(start), "the README starts Usher in another way");
     // The test starts the same program itself, on free ports.
-    assert_eq!(start, "cargo run -- up --example\n");
+    assert_eq!(start, "cargo run -- up --example --localhost\n");
     let folder = tempfile::tempdir().unwrap();
-    let (_usher, ready) = up(folder.path(), &["--example"], &[]).await;
+    let (_usher, ready) = up(folder.path(), &["--example", "--localhost"], &[]).await;
     let client = Client::anonymous(ready["url"].as_str().unwrap());
 
     let text_of = |is_command: bool| -> String {
         let chosen = blocks.iter().filter(|(language, _)| (language == "sh") == is_command);
-        chosen.map(|(_, text)| text.replace("http://127.0.0.1:8080", &client.url(""))).collect()
+        chosen.map(|(_, text)| text.replace("http://localhost:8080", &client.url(""))).collect()
     };
     let mut bash = Command::new("bash");
     let ran = bash.args(["-euo", "pipefail", "-c", &text_of(true)]).output().await.unwrap();
