@@ -359,23 +359,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_instructions_quote_the_labels_of_the_application_form() {
+    fn the_instructions_quote_the_labels_of_the_console() {
         let messages = concat!(
             include_str!("../../../libs/languages/built-in/en/members.ftl"),
             include_str!("../../../libs/languages/built-in/en/console.ftl")
         );
-        let labels = [
-            "applications",
-            "application-add",
-            "application-name",
-            "application-urls",
-            "application-start-url",
-            "application-public",
-            "application-section-protocol",
-            "application-client",
-            "application-logout-urls",
-        ]
-        .map(|key| {
+        let labels = ["home-use-example", "home-title"].map(|key| {
             let prefix = format!("{key} = ");
             messages.lines().find_map(|line| line.strip_prefix(prefix.as_str())).expect(key)
         });
