@@ -431,3 +431,10 @@ async fn an_invitation_without_the_inviters_name_says_only_when() {
         browse_signed_in(&double.gateway, "/organisations/o1/invitations/i1").await.says(label);
     }
 }
+
+#[tokio::test]
+async fn the_sign_in_after_an_ended_session_says_why_there_are_no_passkeys() {
+    let double = Double::start().await;
+    let page = submit(&double.gateway, "/invite/o1", FORM).await;
+    page.says("browsers allow none at an IP address");
+}

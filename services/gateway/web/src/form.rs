@@ -143,6 +143,7 @@ impl FromRequest<Gateway> for Submitted {
                 next: local_path(&path).to_owned(),
                 kept: form.to_keep(),
                 has_passkeys: at.has_passkeys,
+                is_at_ip_address: !at.has_passkeys,
                 has_directories: options.has_directories,
                 providers: options.social_providers,
                 ..Default::default()

@@ -47,6 +47,7 @@ pub(super) async fn download(
         next: return_to.next,
         is_needed: true,
         has_passkeys: gateway.has_passkeys,
+        is_at_ip_address: !gateway.has_passkeys,
         ..Default::default()
     };
     Ok(form.show(StatusCode::OK))

@@ -129,8 +129,7 @@ impl Progress {
         usable.retain(|it| !it.redirect_urls.is_empty());
         let first = usable.iter().find(|it| it.organisation_id == *id);
         let application = first.map(|it| it.id.clone());
-        let path = first
-            .and_then(|it| it.initiate_login_url.strip_prefix(&*gateway.public_url.to_string()));
+        let path = first.and_then(|it| it.initiate_login_url.strip_prefix(&*gateway.public_url));
         let example_path = path.filter(|path| path.starts_with("/example?")).map(str::to_owned);
         let has_first_sign_in = match application.clone() {
             Some(application_id) => {
