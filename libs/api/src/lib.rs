@@ -118,6 +118,11 @@ pub fn time(timestamp: &prost_types::Timestamp) -> Option<chrono::DateTime<chron
     chrono::DateTime::from_timestamp(timestamp.seconds, u32::try_from(timestamp.nanos).ok()?)
 }
 
+/// Converts an optional identifier to its field, which is empty for `None`.
+pub fn optional_id(id: Option<impl ToString>) -> String {
+    id.map(|id| id.to_string()).unwrap_or_default()
+}
+
 /// Formats a time as RFC 3339 in UTC with milliseconds and `Z`.
 pub fn stamp(time: &chrono::DateTime<chrono::Utc>) -> String {
     time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()

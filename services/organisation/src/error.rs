@@ -27,6 +27,7 @@ pub(crate) enum Error {
     /// The request was carried out before. This is its first answer, and no refusal.
     Repeated(Vec<u8>),
     RequestIdReused,
+    UpgradeInProgress,
     Denied(Denied),
     ScopeMissing(&'static str),
     /// Either the scope or the permission would do.
@@ -259,6 +260,7 @@ impl Error {
             Self::Denied(denied) => of_denied(denied),
             Self::NotPending(state) => of_state(*state),
             Self::RequestIdReused => plain(AlreadyExists, ErrorReason::RequestIdReused, "this request_id was already used for a different request; choose a new one"),
+            Self::UpgradeInProgress => plain(FailedPrecondition, ErrorReason::UpgradeInProgress, "a running process of an older release would mishandle this; finish the upgrade first"),
             Self::ScopeMissing(scope) => with(PermissionDenied, ErrorReason::ScopeMissing, "the access token lacks a required scope", "required", scope),
             Self::ScopeOrPermissionMissing(scope, permission) => with(PermissionDenied, ErrorReason::ScopeMissing, "you may not ask about others at this organisation", "required", scope)?.and("permission", Some(permission.as_str())),
             Self::DeniedWithoutScope(denied, scope) => of_denied(denied)?.and("scope", Some(scope)),

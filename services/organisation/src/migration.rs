@@ -49,6 +49,13 @@ pub const TABLES: Tables = Tables {
             postgres: include_str!("migration/format_5_postgres.sql"),
             sqlite: include_str!("migration/format_5_sqlite.sql"),
         },
+        Step {
+            format: 6,
+            oldest_reader: 5,
+            sql: include_str!("migration/format_6.sql"),
+            postgres: "",
+            sqlite: "",
+        },
     ],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),
     ..Tables::new("organisation", include_str!("migration/tables.sql"))

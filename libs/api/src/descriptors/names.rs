@@ -167,7 +167,7 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
         "InvitationImportRow" => {
             &["organisation_id", "invitation_id", "reason", "column", "message"]
         }
-        "InvitationPolicy" => &["default_role"],
+        "InvitationPolicy" => &["default_role", "default_application_id"],
         "Membership" => &["invitation_id", "invitation_diagnosis", "last_sign_in_date", "has_mfa"],
         "MoveOrganisationRequest" => &["new_parent_id"],
         "Organisation" => &[
@@ -216,7 +216,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("SocialProvider", "client_secret")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_revoke" | "may_update")
-        | ("Invitation", "is_reissue_suppressed" | "may_remind")
+        | ("Invitation", "is_reissue_suppressed" | "may_remind" | "skip_default_application")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
         | ("ListApiCredentialsResponse", "may_create" | "may_delete" | "rotatable_ids")

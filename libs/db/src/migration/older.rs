@@ -27,6 +27,8 @@ pub enum Feature {
     ProviderRequests,
     /// A customised invitation email with the variables that name its roles apart. 0.5.0 could not fill it.
     OfferVariables,
+    /// An organisation's default application, which 0.5.0 would leave out of its invitations.
+    DefaultApplication,
 }
 
 impl Feature {
@@ -35,9 +37,10 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::ConflictDecisions | Self::ProviderRequests | Self::OfferVariables => {
-                Version(0, 6)
-            }
+            Self::ConflictDecisions
+            | Self::ProviderRequests
+            | Self::OfferVariables
+            | Self::DefaultApplication => Version(0, 6),
         }
     }
 }

@@ -73,8 +73,13 @@ const MAX_IMPORT_BODY_BYTES: usize = 4 * 1_024 * 1_024;
 
 /// Returns the fields for rows that do not name their own value.
 fn defaults() -> impl Iterator<Item = Field> {
-    let fields =
-        Field::some::<Invitation>(&["roles", "application_id", "application_roles", "locale"]);
+    let fields = Field::some::<Invitation>(&[
+        "roles",
+        "application_id",
+        "application_roles",
+        "skip_default_application",
+        "locale",
+    ]);
     fields.into_iter().map(|mut field| {
         field.is_nullable = false;
         field

@@ -29,6 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query([View::field()])
             .body(Field::some::<Invitation>(&["organisation_id", "email"]))
             .body(Field::all::<CreateInvitationRequest>(&["invitation"]))
+            .body(Field::some::<Invitation>(&["skip_default_application"]))
             .body(offer())
             .body_example(json!({
                 "organisation_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715",

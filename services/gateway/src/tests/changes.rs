@@ -71,6 +71,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
         required_fields: Vec::new(),
         life_hours: 0,
         reply_to_inviter: false,
+        default_application_id: String::new(),
         allowed_domains: vec!["example.com".to_owned()],
         approval_required: true,
         default_role: "user".to_owned(),

@@ -119,6 +119,7 @@ async fn a_double_click_repeats_the_same_requests() {
         application_id: "a1".to_owned(),
         locale: "de".to_owned(),
         personal_message: "Hello\nAda".to_owned(),
+        skip_default_application: true,
         ..Default::default()
     };
     assert_eq!(requests[0][0].invitation, Some(expected));

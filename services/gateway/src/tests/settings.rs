@@ -114,6 +114,7 @@ async fn rules_for_invitations_are_read_as_people_write_them() {
         required_fields: Vec::new(),
         life_hours: 0,
         reply_to_inviter: true,
+        default_application_id: String::new(),
         allowed_domains: vec!["a.example".to_owned(), "b.example".to_owned()],
         approval_required: false,
         default_role: "teacher".to_owned(),

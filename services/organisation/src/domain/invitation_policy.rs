@@ -17,6 +17,8 @@ pub(crate) struct NodePolicy {
     pub refuses_accounts: Option<bool>,
     /// The time for which links work. `None` inherits it.
     pub life: Option<Duration>,
+    /// The application of invitations that name none. `None` inherits it.
+    pub default_application: Option<Uuid>,
 }
 
 /// The rules for invitations to an organisation: its own settings and those of all organisations above it.
@@ -90,6 +92,11 @@ impl InvitationPolicy {
     /// Returns the time for which links work, if an organisation sets it. The nearest setting decides.
     pub(crate) fn life(&self) -> Option<Duration> {
         self.nodes.iter().find_map(|node| node.life)
+    }
+
+    /// Returns the application of invitations that name none. The nearest setting decides.
+    pub(crate) fn default_application(&self) -> Option<Uuid> {
+        self.nodes.iter().find_map(|node| node.default_application)
     }
 }
 

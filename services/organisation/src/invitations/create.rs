@@ -76,8 +76,16 @@ pub(crate) struct CreateCall {
 impl CreateCall {
     fn new(call: Arc<Call>, request: CreateInvitationRequest) -> Self {
         let CreateInvitationRequest { invitation, life, request_id: _, resource_key } = request;
-        let invitation = Arc::new(invitation.unwrap_or_default());
-        Self { call, invitation, life, resource_key, exceeded: Arc::default() }
+        let mut invitation = invitation.unwrap_or_default();
+        // Only `usher apply` sets a key, and its file says all that an invitation offers.
+        invitation.skip_default_application |= !resource_key.is_empty();
+        Self {
+            call,
+            invitation: Arc::new(invitation),
+            life,
+            resource_key,
+            exceeded: Arc::default(),
+        }
     }
 
     /// Parses and authorises the invitation.
@@ -101,7 +109,8 @@ impl CreateCall {
                 outcome => return outcome,
             }
         }
-        match Draft::read(service, call, destinations, invitation, *life, PLACE).await {
+        match Draft::read_with_default(service, call, destinations, invitation, *life, PLACE).await
+        {
             // Without the application its roles are unknown, so the first refusal says more.
             Err(error @ Error::Invalid(_)) => Err(refusal.unwrap_or(error)),
             outcome => outcome,

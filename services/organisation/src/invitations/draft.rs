@@ -23,6 +23,7 @@ use crate::{
         role::{BuiltIn, RoleKey, Roles},
     },
     entity::{
+        application,
         invitation::{self, DeliveryState, State},
         membership, organisation,
     },
@@ -48,6 +49,8 @@ pub(crate) struct Draft {
     pub roles: Roles,
     /// The roles in the application that the offer names.
     pub application_roles: Roles,
+    /// True if the application is the organisation's default, which the request has not named.
+    pub has_default_application: bool,
     /// True if the offer names an application, but does not let the invitee in.
     pub gives_no_access: bool,
     /// True if the organisation refuses invitees who already have an account.
@@ -76,6 +79,8 @@ type OfferKey = (Vec<RoleKey>, Option<Uuid>, Vec<RoleKey>);
 struct Destination {
     rights: Rights,
     policy: InvitationPolicy,
+    /// The policy's default application, if the organisation can use it and it has `assign_on_invite`.
+    default_application: Option<Uuid>,
     /// The roles and applications that were offered here without a mistake, by their names in the offer.
     /// Each has the keys that turned out to name roles of the application.
     offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
@@ -108,9 +113,15 @@ impl Destinations {
                     false => call.usable(database, held, organisation).await?,
                 };
                 let policy = organisation::invitation_policy_of(chain);
+                let default = match policy.default_application() {
+                    Some(id) => application::find_usable(database, id, organisation).await?,
+                    None => None,
+                };
+                let default = default.filter(|usable| usable.application.assign_on_invite);
                 Ok(new.insert(Destination {
                     rights,
                     policy,
+                    default_application: default.map(|usable| usable.application.id),
                     offers: HashMap::new(),
                     domains: HashSet::new(),
                 }))
@@ -138,7 +149,7 @@ impl Draft {
         let ParsedInvitation { mut fields, organisation, email, display_name, mut offer, life } =
             parse_invitation(service, invitation, life, place);
         let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
-        let Destination { rights, policy, offers, domains } =
+        let Destination { rights, policy, offers, domains, .. } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
         call.require_no_other_application(offer.application)?;
@@ -176,6 +187,7 @@ impl Draft {
         let refuses_accounts = policy.refuses_accounts();
         Ok(Self {
             application_roles: offer.named_access(&resolved),
+            has_default_application: false,
             gives_no_access: offer.application.is_some() && !resolved.gives_access(),
             organisation,
             root: policy.root(),
@@ -189,6 +201,33 @@ impl Draft {
             life,
             inviter,
         })
+    }
+
+    /// Reads a new invitation as [`Self::read`] does. If it names no application, it gets the organisation's default.
+    ///
+    /// The default never causes a refusal: if the caller cannot offer it, it is left out.
+    pub(crate) async fn read_with_default(
+        service: &Organisations,
+        call: &Call,
+        destinations: &mut Destinations,
+        invitation: &Invitation,
+        life: Option<prost_types::Duration>,
+        place: &str,
+    ) -> Result<Self, Error> {
+        let draft = Self::read(service, call, destinations, invitation, life, place).await?;
+        let wants_default =
+            draft.offer.application.is_none() && !invitation.skip_default_application;
+        let destination = destinations.of(service, call, draft.organisation).await?;
+        let Some(default) = destination.default_application.filter(|_| wants_default) else {
+            return Ok(draft);
+        };
+        let named =
+            Box::new(Invitation { application_id: default.to_string(), ..invitation.clone() });
+        match Self::read(service, call, destinations, &named, life, place).await {
+            Ok(with_default) => Ok(Self { has_default_application: true, ..with_default }),
+            Err(error @ Error::Database(_)) => Err(error),
+            Err(_) => Ok(draft),
+        }
     }
 
     /// Parses the invitation of a root's first owner, which needs no rights. `fields` has earlier violations.
@@ -215,6 +254,7 @@ impl Draft {
             offer: parsed.offer,
             roles: BuiltIn::Owner.into(),
             application_roles: Roles::default(),
+            has_default_application: false,
             gives_no_access: false,
             refuses_accounts: false,
             may_read_members: false,

@@ -54,9 +54,10 @@ impl Draft {
         Ok(all.iter().map(check).collect())
     }
 
-    /// Returns the key of the invitee's access to the application that the draft names.
+    /// Returns the key of the invitee's access to the application that the request names. The default does not count.
     pub(crate) fn access_of(&self, invitee: Uuid) -> Option<application_access::AccessKey> {
-        self.offer.application.map(|application| (invitee, self.organisation, application))
+        let named = self.offer.application.filter(|_| !self.has_default_application);
+        named.map(|application| (invitee, self.organisation, application))
     }
 
     /// Returns true if the invitee already has all that the draft offers in an application.

@@ -47,6 +47,7 @@ pub(crate) struct Row {
     /// True if a dry run does not tell whether the organisation refuses the invitee because of their account.
     is_checked_later: bool,
     gives_no_access: bool,
+    has_default_application: bool,
 }
 
 /// The invitations that a dry run would create, by organisation and address.
@@ -67,13 +68,15 @@ pub(crate) async fn check(
     let (mut indices, mut drafts) = (Vec::new(), Vec::new());
     let mut destinations = Destinations::default();
     for (index, row) in rows.iter_mut().enumerate() {
-        match Draft::read(service, &row.call, &mut destinations, &row.invitation, row.life, "")
+        let Row { call, invitation, life, .. } = row;
+        match Draft::read_with_default(service, call, &mut destinations, invitation, *life, "")
             .await
         {
             Ok(mut draft) => {
                 draft.is_bulk = true;
                 row.offer = draft.pending();
                 row.gives_no_access = draft.gives_no_access;
+                row.has_default_application = draft.has_default_application;
                 indices.push(index);
                 drafts.push(draft);
             }
@@ -177,6 +180,7 @@ impl Row {
             missing_right: None,
             is_checked_later: false,
             gives_no_access: false,
+            has_default_application: false,
         }
     }
 
@@ -217,10 +221,12 @@ impl Row {
                 application_roles,
             })) => {
                 result.invitation_id = if id.is_nil() { String::new() } else { id.to_string() };
+                // The row has not asked for the default, so an invitation without an application matches it too.
+                let lacks_only_default = application.is_none() && self.has_default_application;
                 if roles != self.offer.roles {
                     result.message = format!("already invited with other roles: {roles}");
                     ImportOutcome::Differs
-                } else if application != self.offer.application {
+                } else if application != self.offer.application && !lacks_only_default {
                     result.message = match application {
                         Some(other) => format!("already invited for another application: {other}"),
                         None => "already invited without an application".to_owned(),

@@ -2,6 +2,7 @@
 //! events.
 
 mod access;
+mod default_application;
 mod role_meaning;
 
 use std::{

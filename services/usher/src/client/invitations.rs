@@ -155,9 +155,12 @@ pub struct Invitee {
     /// Language of the email, such as `en`.
     #[arg(long, default_value = "")]
     locale: String,
-    /// Application for which the person is invited.
+    /// Application for which the person is invited. Without one, the organisation's default application is offered.
     #[arg(long, value_name = "NAME_OR_ID", default_value = "")]
     application: String,
+    /// Leave out the organisation's default application.
+    #[arg(long, conflicts_with = "application")]
+    skip_default_application: bool,
     /// Role in that application, granted on acceptance. Repeatable. Without one, the invitation gives access only if
     /// the application is `open` or has `assign_on_invite`.
     #[arg(long, value_name = "KEY")]

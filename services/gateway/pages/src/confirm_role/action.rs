@@ -91,6 +91,8 @@ impl Confirmation {
             organisation_id: self.organisation.id.clone(),
             application_id: self.application_id.clone(),
             email: self.target.clone(),
+            // The person confirms only what the page shows.
+            skip_default_application: true,
             locale: language::preferred_tag().to_owned(),
             roles: self.role.iter().map(|role| role.key.clone()).collect(),
             ..Default::default()

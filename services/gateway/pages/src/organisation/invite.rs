@@ -196,7 +196,7 @@ impl Invite {
 }
 
 /// `GET /invite/{organisation_id}?again=&member=&application=`: shows the form. The default role of the organisation is
-/// chosen. So is its application, if it has only one.
+/// chosen. So is its default application, or its only one.
 ///
 /// `again` is the id of an earlier invitation into the organisation. Then the form has its text. With
 /// `member`, it invites that member into other organisations. With `application`, it is for this application alone.
@@ -241,9 +241,9 @@ pub(super) async fn show(
         .iter()
         .any(|application| application.organisation_id == here.id);
     let may_preselect = is_blank && !(content.typed.is_only_elsewhere && owns_one && !here.root);
-    if may_preselect && let Some(only) = content.offers.only_application(&content.tabs) {
-        content.typed.application = only.application_id;
-        content.typed.application_roles = only.application_roles;
+    if may_preselect && let Some(offer) = content.offers.preselected_application(&content.tabs) {
+        content.typed.application = offer.application_id;
+        content.typed.application_roles = offer.application_roles;
     }
     Ok(page(StatusCode::OK, content.tick_default()))
 }

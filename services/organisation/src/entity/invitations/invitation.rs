@@ -203,7 +203,6 @@ impl Model {
             State::Revoked => proto::InvitationState::Revoked,
             State::Expired => proto::InvitationState::Expired,
         };
-        let id = |id: Option<Uuid>| id.map(|id| id.to_string()).unwrap_or_default();
         proto::Invitation {
             attributes: self.attributes().into(),
             id: self.id.to_string(),
@@ -227,13 +226,14 @@ impl Model {
             last_name: self.last_name,
             institution: self.institution,
             phone: self.phone,
-            application_id: id(self.application_id),
+            application_id: api::optional_id(self.application_id),
+            skip_default_application: false,
             personal_message: self.personal_message,
             membership_valid_from: self.membership_valid_from.map(api::timestamp),
             membership_expires_at: self.membership_expires_at.map(api::timestamp),
             source_id: self.source_id,
             callback_url: self.callback_url,
-            access_request_id: id(self.access_request_id),
+            access_request_id: api::optional_id(self.access_request_id),
             etag: db::etag(self.version),
             issue: self.issue,
             delivery_state: DeliveryState::to_proto(self.delivery_state).into(),

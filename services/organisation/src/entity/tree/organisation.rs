@@ -68,6 +68,8 @@ pub(crate) struct Model {
     pub approval_required: bool,
     /// The key of the default role. Empty inherits it.
     pub default_role: String,
+    /// `None` inherits it.
+    pub default_application_id: Option<Uuid>,
     pub existing_account: ExistingAccount,
     /// The hours for which the links of invitations work. 0 inherits them.
     pub life_hours: i32,
@@ -167,6 +169,7 @@ impl Model {
                     .collect(),
                 approval_required: self.approval_required,
                 default_role: self.default_role,
+                default_application_id: api::optional_id(self.default_application_id),
                 existing_account: existing_account.into(),
                 life_hours: self.life_hours,
                 reply_to_inviter: self.reply_to_inviter,
@@ -198,6 +201,7 @@ impl From<Model> for NodePolicy {
     fn from(node: Model) -> Self {
         Self {
             root: node.root_id,
+            default_application: node.default_application_id,
             allowed_domains: node.allowed_domains.split_whitespace().map(str::to_owned).collect(),
             approval_required: node.approval_required,
             reply_to_inviter: node.reply_to_inviter,

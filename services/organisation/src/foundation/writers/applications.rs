@@ -4,7 +4,7 @@ use super::{Outdated, Update};
 use crate::entity::{
     application::{Column, Entity, Model, WORDS},
     application_access::Column as Access,
-    change_webhook, feed_queue, role,
+    change_webhook, feed_queue, organisation, role,
 };
 
 /// Inserts an application with its default role.
@@ -28,8 +28,11 @@ pub(crate) async fn write_words(tx: &db::Connection, row: &Model) -> Result<(), 
     update.filter(Column::Id.eq(row.id)).exec(tx).await.map(drop)
 }
 
-/// Deletes an application with its roles.
+/// Deletes an application with its roles. Organisations that had it as their default inherit one again.
 pub(crate) async fn delete(tx: &db::Connection, id: Uuid) -> Result<(), DbErr> {
+    let default = organisation::Column::DefaultApplicationId;
+    let inherit = Update::keeping_etag(organisation::Entity, default.eq(id));
+    inherit.set(default, None::<Uuid>).exec_without_webhook(tx).await?;
     feed_queue::add_roles(tx, role::Column::OwnerId.eq(id)).await?;
     feed_queue::add_applications(tx, Column::Id.eq(id)).await?;
     Entity::delete_by_id(id).exec(tx).await?;

@@ -157,6 +157,7 @@ fn invitable(row: Row, defaults: &Invitation, directory: &Directory) -> Model {
             text.clone_from(default);
         }
     }
+    invitation.skip_default_application = defaults.skip_default_application;
     let invitation = Some(invitation);
     let content = ImportInvitationsRequest { dry_run: false, row: line, invitation, life };
     let content = content.encode_to_vec();

@@ -173,6 +173,7 @@ async fn effective_policy(
         reply_to_inviter: policy.reply_to_inviter(),
         required_fields: policy.required_fields().map(str::to_owned).collect(),
         default_role,
+        default_application_id: api::optional_id(policy.default_application()),
         existing_account: existing_account.into(),
         life_hours: i32::try_from(policy.life().unwrap_or(default_lifetime).num_hours())
             .unwrap_or_default(),

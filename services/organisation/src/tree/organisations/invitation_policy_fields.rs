@@ -1,5 +1,6 @@
 use api::organisation::v1 as proto;
-use kernel::{Duration, Fields, MailDomain, Malformed, Uuid};
+use db::migration::{Feature, is_blocked};
+use kernel::{Duration, Fields, MailDomain, Malformed, Uuid, parse_id};
 use sea_orm::DbErr;
 
 use crate::{
@@ -8,7 +9,8 @@ use crate::{
         invitation_lifetime::parse_lifetime, invitation_policy::REQUIRABLE_FIELDS,
         permission::Permission, role::RoleKey,
     },
-    entity::{organisation::ExistingAccount, role},
+    entity::{application, organisation::ExistingAccount, role},
+    error::Error,
     foundation::call::Call,
 };
 
@@ -24,6 +26,8 @@ pub(crate) struct PolicyChange {
     pub approval_required: Option<bool>,
     /// The key of the default role. `Some(None)` inherits it.
     pub default_role: Option<Option<RoleKey>>,
+    /// `Some(None)` inherits it.
+    pub default_application: Option<Option<Uuid>>,
     pub existing_account: Option<ExistingAccount>,
     /// `Some(0)` inherits the time.
     pub life_hours: Option<i32>,
@@ -45,6 +49,7 @@ impl PolicyChange {
             allowed_domains,
             approval_required,
             default_role,
+            default_application_id,
             existing_account,
             life_hours,
             required_fields,
@@ -64,6 +69,11 @@ impl PolicyChange {
         if named("default_role") {
             let path = format!("{path}.default_role");
             change.default_role = fields.read_optional(path, &default_role, RoleKey::parse);
+        }
+        if named("default_application_id") {
+            let path = format!("{path}.default_application_id");
+            change.default_application =
+                fields.read_optional(path, &default_application_id, parse_id);
         }
         if named("existing_account") {
             let known = proto::ExistingAccountPolicy::try_from(existing_account)
@@ -136,6 +146,23 @@ pub(crate) async fn default_role(
     Ok(found.map(|role| role.key).ok_or_else(|| {
         Fields::rejected(format!("{path}.default_role"), "expected a role that can be granted here")
     }))
+}
+
+/// Checks that an organisation can make an application its default. A violation is reported below `path`.
+pub(crate) async fn require_default_application(
+    connection: &db::Connection,
+    organisation: Uuid,
+    application: Uuid,
+    path: &str,
+) -> Result<(), Error> {
+    if application::find_usable(connection, application, organisation).await?.is_none() {
+        let expected = Malformed("an application that the organisation can use");
+        return Err(Fields::rejected(format!("{path}.default_application_id"), expected).into());
+    }
+    if is_blocked(connection, Feature::DefaultApplication).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok(())
 }
 
 /// Adds a violation for an unknown default role, if the caller may read the organisation.

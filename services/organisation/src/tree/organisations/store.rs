@@ -10,7 +10,7 @@ use service::Event;
 use super::{
     depth_limit::require_depth,
     external_id,
-    invitation_policy_fields::{PolicyChange, default_role},
+    invitation_policy_fields::{PolicyChange, default_role, require_default_application},
     platform_attributes,
     sign_in_policy_change::SignInChange,
 };
@@ -98,6 +98,7 @@ impl NewOrganisation {
             allowed_domains: policy.allowed_domains.unwrap_or_default(),
             approval_required: policy.approval_required.unwrap_or_default(),
             default_role,
+            default_application_id: policy.default_application.flatten(),
             existing_account: policy.existing_account.unwrap_or_default(),
             life_hours: policy.life_hours.unwrap_or_default(),
             required_fields: policy.required_fields.unwrap_or_default(),
@@ -106,6 +107,9 @@ impl NewOrganisation {
             ..new_row(id, &above, display_name, external_id, change.now)
         };
         consequences::notify(change, write(change, &created).await?).await?;
+        if let Some(application) = created.default_application_id {
+            require_default_application(change, id, application, POLICY).await?;
+        }
         if !created.default_role.is_empty() {
             facts::note_shaped(change, id).await?;
         }

@@ -10,7 +10,9 @@ use service::Event;
 
 use super::{
     external_id,
-    invitation_policy_fields::{PolicyChange, add_unknown_role, default_role},
+    invitation_policy_fields::{
+        PolicyChange, add_unknown_role, default_role, require_default_application,
+    },
     platform_attributes, reservation,
     sign_in_policy_change::SignInChange,
     view::find_proto_for_billing,
@@ -35,6 +37,7 @@ const PATHS: &[&str] = &[
     "invitation_policy.allowed_domains",
     "invitation_policy.approval_required",
     "invitation_policy.default_role",
+    "invitation_policy.default_application_id",
     "invitation_policy.existing_account",
     "invitation_policy.life_hours",
     "invitation_policy.required_fields",
@@ -258,6 +261,7 @@ async fn write(
         allowed_domains,
         approval_required,
         default_role: _,
+        default_application,
         existing_account,
         life_hours,
         required_fields,
@@ -268,6 +272,13 @@ async fn write(
     }
     if let Some(required) = approval_required {
         update = update.set(Column::ApprovalRequired, required);
+    }
+    // A form sends the stored application again, even if the organisation can no longer use it.
+    if let Some(chosen) = default_application.filter(|new| *new != found.default_application_id) {
+        if let Some(application) = chosen {
+            require_default_application(change, id, application, POLICY).await?;
+        }
+        update = update.set(Column::DefaultApplicationId, chosen);
     }
     if let Some(existing) = existing_account {
         update = update.set(Column::ExistingAccount, existing);

@@ -109,7 +109,7 @@ impl Kind {
             Self::Directory => ("Directory", &[]),
             Self::SocialProvider => ("SocialProvider", &[]),
             Self::GroupMapping => ("GroupMapping", &[]),
-            Self::Invitation | Self::Person => ("Invitation", &[]),
+            Self::Invitation | Self::Person => ("Invitation", &["skip_default_application"]),
             Self::Application | Self::Booking | Self::ServiceAccount | Self::Access => {
                 (self.create().0, &[])
             }

@@ -24,6 +24,8 @@ pub(super) const DELETED: &str = "it was deleted with its root; remove it from t
 
 const SUSPENDED: &str = "it is suspended, and lacks something that the file declares; resume it";
 
+const DEFAULT_APPLICATION: &str = "invitation_policy.default_application_id";
+
 impl Remote {
     /// Returns the reasons for skipping entries, by their names.
     pub async fn skipped(&mut self, file: &File) -> anyhow::Result<BTreeMap<String, String>> {
@@ -36,7 +38,8 @@ impl Remote {
             }
         }
         self.skip_dependants(file, &mut skipped);
-        // Other entries can still depend on an existing resource that only lacks a role or its external ID.
+        // Other entries can still depend on an existing resource that only lacks a role, an application or its
+        // external ID.
         let mut usable = BTreeMap::new();
         for entry in &file.entries {
             let exists = self.id(entry.kind, entry.key()).is_some();
@@ -44,9 +47,16 @@ impl Remote {
                 continue;
             }
             let unknown = self.unknown_roles(file, entry).await?;
+            let default =
+                entry.text(DEFAULT_APPLICATION).and_then(|key| file.find(Kind::Application, key));
+            let skipped_default =
+                default.filter(|application| skipped.contains_key(&application.name));
             let list = if exists { &mut usable } else { &mut skipped };
             if let Some(roles) = unknown.iter().find(|it| it.may_be_deleted) {
                 list.insert(entry.name.clone(), plain(&roles.description));
+            } else if let Some(application) = skipped_default {
+                let reason = format!("it needs {}, which is skipped", application.name);
+                list.insert(entry.name.clone(), reason);
             } else if self.is_external_id_taken(file, entry).await? {
                 let reason = "another organisation of its root has its external_id";
                 list.insert(entry.name.clone(), reason.to_owned());
@@ -177,7 +187,8 @@ impl Remote {
     /// Returns the names of the entries without which this one cannot be applied.
     fn needed_by<'a>(&self, file: &'a File, entry: &'a Entry) -> Vec<&'a str> {
         let mut needed = Vec::new();
-        for setting in &entry.settings {
+        // All else in an organisation works without its default application.
+        for setting in entry.settings.iter().filter(|setting| setting.path != DEFAULT_APPLICATION) {
             let kind = match setting.given {
                 Given::Reference { kind, .. } => kind,
                 Given::Applications(_) | Given::Apis(_) => Kind::Application,

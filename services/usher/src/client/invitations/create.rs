@@ -28,6 +28,7 @@ pub(super) async fn create(
             locale: invitee.locale,
             application_id,
             application_roles: invitee.application_role,
+            skip_default_application: invitee.skip_default_application,
             personal_message: invitee.message,
             ..Default::default()
         }),

@@ -37,6 +37,7 @@ struct Import {
     /// The application of rows that name none, and their roles in it.
     application_id: String,
     application_roles: Vec<String>,
+    skip_default_application: bool,
     dry_run: bool,
     /// False if rows are refused whose roles need a confirmation.
     confirm_roles: bool,
@@ -199,6 +200,7 @@ impl Import {
                 PendingRow { email: row.invitation.email, request }
             }
             Ok(Row { line, mut invitation, life, .. }) => {
+                invitation.skip_default_application = self.skip_default_application;
                 if invitation.application_id.is_empty() {
                     invitation.application_id.clone_from(&self.application_id);
                     if invitation.application_roles.is_empty() {

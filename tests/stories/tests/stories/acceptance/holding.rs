@@ -22,12 +22,12 @@ async fn only_the_root_reaches_every_subsidiary() {
     let grace = example.client(GRACE).await;
     let team = root_users_act_everywhere(&example, &grace).await;
     let assets = grace.with_token(team.team_token());
-    let invitation = creating_an_invitation(&assets, shipping).await;
-    the_invitee_accepts(&example, &grace, &invitation).await;
+    let invitation = creating_an_invitation(&grace, shipping).await;
+    the_invitee_accepts(&example, &assets, &invitation).await;
     other_users_stay_in_their_subsidiary(&example).await;
 }
 
-/// Existing clients rely on exactly this endpoint, payload and response.
+/// Existing clients rely on exactly this endpoint, payload and response. It names no application.
 async fn creating_an_invitation(inviter: &Client, organisation: &str) -> String {
     let answer = inviter
         .post(
@@ -101,13 +101,14 @@ async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &s
         assert_eq!(answer.expect(200)["allowed"], json!([is_allowed]), "{check}");
     }
 
-    // Sent with a person's own token, the same request names no application, and gives no access to one.
+    // The same request works with the token of the application, which then invites for itself.
     let id = creating_an_invitation(inviter, example.id("organisations.retail")).await;
-    assert!(example.email(email, "ABC Retail").await.contains("ABC Retail as Member."));
+    example.email(email, ", at ABC Retail.").await;
     let answer = invitee.set_state(&id, "accepted").await.expect(200);
     assert_eq!([&answer["id"], &answer["status"]], [id.as_str(), "accepted"]);
     window.open("/example").await;
-    assert_eq!(window.claims()["organisations"], companies);
+    let companies = window.claims()["organisations"].take();
+    assert_eq!(column(&companies, "display_name"), ["ABC Retail", "ABC Shipping"]);
 }
 
 /// Root users "can access and perform actions on all sub-organisations", see their users, and invite to any.

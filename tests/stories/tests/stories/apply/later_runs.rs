@@ -121,6 +121,27 @@ async fn a_tenant_stops_no_run_by_removing_or_archiving() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
+async fn a_removed_default_application_skips_only_its_organisations_own_settings() {
+    let file = format!(
+        "[organisations.acme]\ndisplay_name = 'Acme'\ninvitation_policy.default_application = 'shop'\n\
+        [applications.shop]\ndisplay_name = 'Shop'\norganisation = 'acme'\nclient_id = '{SHOP}'\n"
+    );
+    let platform = embedded().await;
+    let pipeline = Pipeline::new(&platform, &file);
+    pipeline.expect(0, &[]).await;
+    pipeline.expect(0, &["--dry-run"]).await;
+    platform.owner().await.delete(&format!("/api/applications/{SHOP}")).await.expect(204);
+    pipeline
+        .write(&format!("{file}[organisations.office]\ndisplay_name = 'Office'\nparent = 'acme'"));
+    let plan = pipeline.expect(0, &["--keep-going"]).await;
+    assert!(
+        plan.contains("1 to create, 0 to adopt, 0 to change, 0 unchanged, 2 skipped."),
+        "{plan}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_deleted_role_or_a_move_stops_no_run_and_no_rotation() {
     const TREE: &str = "[organisations.acme]\ndisplay_name = 'Acme'\n\
         [organisations.office]\ndisplay_name = 'Office'\nparent = 'acme'\n\

@@ -132,7 +132,7 @@ pub(super) async fn list(
     ensure_valid([parameters.fields])?;
     let mut content =
         Imports::read(&gateway, &person, &id, page_token, Invitation::default()).await?;
-    if let Some(only) = content.offers.only_application(&content.tabs) {
+    if let Some(only) = content.offers.preselected_application(&content.tabs) {
         content.chosen.application_id = only.application_id;
         content.chosen.application_roles = only.application_roles;
     }

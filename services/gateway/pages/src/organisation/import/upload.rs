@@ -44,6 +44,8 @@ pub(super) async fn store_or_ask(
         locale: form.text("language").to_owned(),
         institution: form.text("institution").trim().to_owned(),
         personal_message: form.text("message").trim().replace("\r\n", "\n"),
+        // The form has shown the default, and the person has chosen.
+        skip_default_application: true,
         ..application_field::read(&form)
     };
     // This comes first, so that only the files of people who may invite are unpacked.

@@ -62,20 +62,31 @@ impl Offers {
         self.access_to(application).is_some_and(|it| it.needs_role)
     }
 
-    /// Returns the offer that a blank form preselects: the only invitable application, if that gives access.
-    pub fn only_application(&self, tabs: &Tabs) -> Option<Invitation> {
+    /// Returns the applications that an invitation can lead to.
+    pub fn invitable_applications(&self) -> impl Iterator<Item = &Application> {
+        self.applications.iter().filter(|application| !application.redirect_urls.is_empty())
+    }
+
+    /// Returns the offer that a blank form preselects: the default application, or else the only invitable one.
+    ///
+    /// `None` if the person can give no access to it.
+    pub fn preselected_application(&self, tabs: &Tabs) -> Option<Invitation> {
         // Staff are invited to run the platform, not to use its application.
         if tabs.is_platform {
             return None;
         }
-        let mut invitable = self.applications.iter().filter(|it| !it.redirect_urls.is_empty());
-        let only = invitable.next().filter(|_| invitable.next().is_none())?;
-        let offer = self.access_to(&only.id)?;
-        let needs_no_grant = !offer.needs_role && !only.assign_on_invite;
-        let names_role = offer.may_grant_default_role && !only.assign_on_invite;
+        let policy = tabs.organisation.effective_invitation_policy.as_ref();
+        let default_id = policy.map_or("", |policy| &policy.default_application_id);
+        let mut invitable = self.invitable_applications();
+        let default =
+            self.invitable_applications().find(|application| application.id == default_id);
+        let chosen = default.or_else(|| invitable.next().filter(|_| invitable.next().is_none()))?;
+        let offer = self.access_to(&chosen.id)?;
+        let needs_no_grant = !offer.needs_role && !chosen.assign_on_invite;
+        let names_role = offer.may_grant_default_role && !chosen.assign_on_invite;
         (offer.may_grant_default_role || needs_no_grant).then(|| Invitation {
-            application_id: only.id.clone(),
-            application_roles: Vec::from_iter(names_role.then(|| only.default_role.clone())),
+            application_id: chosen.id.clone(),
+            application_roles: Vec::from_iter(names_role.then(|| chosen.default_role.clone())),
             ..Default::default()
         })
     }

@@ -190,6 +190,8 @@ async fn create(
             roles: given(&typed.role).into_iter().collect(),
             application_id: typed.application.clone(),
             application_roles: typed.application_roles.clone(),
+            // The form has shown the default, and the person has chosen.
+            skip_default_application: true,
             locale: typed.language.clone(),
             personal_message: typed.message.clone(),
             membership_valid_from: days::start_of(&typed.begins)

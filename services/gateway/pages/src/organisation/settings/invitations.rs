@@ -3,8 +3,8 @@ use std::collections::BTreeSet;
 use api::{
     Reason,
     organisation::v1::{
-        ExistingAccountPolicy, GetOrganisationRequest, InvitationPolicy, ListRolesRequest,
-        Organisation, Role, UpdateOrganisationRequest,
+        ExistingAccountPolicy, GetOrganisationRequest, InvitationPolicy, Organisation,
+        UpdateOrganisationRequest,
     },
 };
 use askama::Template;
@@ -24,7 +24,7 @@ use prost_types::FieldMask;
 use service::Auth;
 
 use super::{Tabs, saved};
-use crate::rights::{list_roles, role_names};
+use crate::{organisation::invite::offers::Offers, rights::role_names};
 
 /// The fields of an invitation that can be required, each with its message.
 const FIELDS: [(&str, &str); 4] = [
@@ -44,21 +44,15 @@ struct Rules {
     domains: String,
     /// The inherited policy. `None` for a root, and if the person may not see the organisation above.
     inherited: Option<InvitationPolicy>,
-    /// The roles that the person may grant.
-    roles: Vec<Role>,
+    offers: Offers,
     errors: FormErrors,
 }
 
 impl Rules {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
-        let grantable = ListRolesRequest {
-            organisation_id: id.to_owned(),
-            grantable: true,
-            ..Default::default()
-        };
-        let (tabs, roles) = tokio::try_join!(
+        let (tabs, offers) = tokio::try_join!(
             Tabs::read(gateway, person, id, "settings"),
-            list_roles(gateway, person, grantable),
+            Offers::read(gateway, person, id),
         )?;
         let parent = GetOrganisationRequest { id: tabs.organisation.parent_id.clone() };
         let inherited = if parent.id.is_empty() {
@@ -73,7 +67,7 @@ impl Rules {
             typed,
             tabs,
             inherited,
-            roles,
+            offers,
             errors: FormErrors::default(),
         })
     }
@@ -88,18 +82,51 @@ impl Rules {
     }
 
     fn role_name(&self, key: &str) -> String {
-        role_names(&self.roles, &[key.to_owned()])
+        role_names(&self.offers.roles, &[key.to_owned()])
     }
 
     /// Returns the roles to choose from: those that the person may grant, and the present one.
     fn choices(&self) -> Vec<(&str, String)> {
         let present = &*self.typed.default_role;
         let mut choices: Vec<_> =
-            self.roles.iter().map(|role| (&*role.key, role.display_name.clone())).collect();
+            self.offers.roles.iter().map(|role| (&*role.key, role.display_name.clone())).collect();
         if !present.is_empty() && !choices.iter().any(|(key, _)| *key == present) {
             choices.push((present, self.role_name(present)));
         }
         choices
+    }
+
+    /// Names a default application. The organisation may no longer be able to use it.
+    fn application_name(&self, id: &str) -> String {
+        match self.offers.applications.iter().find(|application| application.id == id) {
+            Some(application) => application.display_name.clone(),
+            None if id.is_empty() => translate("none"),
+            None => translate("rules-application.unavailable"),
+        }
+    }
+
+    /// Returns the applications to choose from: those that an invitation gives access to, and the present one.
+    fn application_choices(&self) -> Vec<&str> {
+        let present = &*self.typed.default_application_id;
+        let assigned =
+            self.offers.invitable_applications().filter(|application| application.assign_on_invite);
+        let mut ids = Vec::from_iter(assigned.map(|application| &*application.id));
+        if !present.is_empty() && !ids.contains(&present) {
+            ids.push(present);
+        }
+        ids
+    }
+
+    /// Says which application applies if the organisation chooses none.
+    fn inherited_application(&self) -> String {
+        match &self.inherited {
+            Some(above) => {
+                let name = self.application_name(&above.default_application_id);
+                translate_with("rules-inherit", "value", &name)
+            }
+            None if self.tabs.organisation.root => translate("none"),
+            None => translate("rules-inherited"),
+        }
     }
 
     /// Says which addresses can be typed: any, or some of those that are allowed above.
@@ -181,6 +208,11 @@ impl Rules {
                 "default_role",
                 now.default_role == self.typed.default_role,
                 if role.is_empty() { translate("rules-inherited") } else { role },
+            ),
+            (
+                "default_application",
+                now.default_application_id == self.typed.default_application_id,
+                self.application_name(&now.default_application_id),
             ),
             (
                 "required_fields",
@@ -330,6 +362,9 @@ fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut FormErro
                 errors.add(field, translate("rules-many-domains"))
             }
             None if field == "life_hours" => errors.add(field, translate("invitation-wrong-life")),
+            None if field == "default_application_id" => {
+                errors.add("default_application", translate("invite-wrong-application"));
+            }
             None => errors.add("default_role", translate("invite-wrong-role")),
         }
     }
@@ -351,6 +386,7 @@ fn read_rules(form: &Form) -> InvitationPolicy {
         approval_required: !form.text("approval_required").is_empty(),
         reply_to_inviter: !form.text("reply_to_inviter").is_empty(),
         default_role: form.text("default_role").to_owned(),
+        default_application_id: form.text("default_application").to_owned(),
         existing_account: existing.into(),
         life_hours: form.text("life_hours").parse().unwrap_or_default(),
         required_fields: form.texts("required_fields").map(str::to_owned).collect(),

@@ -110,6 +110,7 @@ async fn a_policy_is_stored_normalised_and_changed_field_by_field(test_infra: Te
     wanted.invitation_policy = Some(InvitationPolicy {
         required_fields: Vec::new(),
         reply_to_inviter: false,
+        default_application_id: String::new(),
         life_hours: 0,
         approval_required: true,
         existing_account: ExistingAccountPolicy::Refuse.into(),

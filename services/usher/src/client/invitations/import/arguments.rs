@@ -33,6 +33,9 @@ pub struct ImportArguments {
     /// application is `open` or has `assign_on_invite`.
     #[arg(long, value_name = "KEY", requires = "application")]
     application_role: Vec<String>,
+    /// Leave the organisation's default application out of rows that name no application.
+    #[arg(long, conflicts_with = "application")]
+    skip_default_application: bool,
     /// Show the outcome of each row without inviting anyone.
     #[arg(long)]
     dry_run: bool,
@@ -126,6 +129,7 @@ impl ImportArguments {
             sheet,
             application_id,
             application_roles: self.application_role,
+            skip_default_application: self.skip_default_application,
             dry_run: self.dry_run,
             confirm_roles,
             results: self.results,

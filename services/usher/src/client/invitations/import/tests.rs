@@ -156,6 +156,7 @@ async fn import_as(
         sheet,
         application_id: String::new(),
         application_roles: Vec::new(),
+        skip_default_application: false,
         dry_run,
         confirm_roles: false,
         results: Some(results.clone()),
