@@ -87,6 +87,7 @@ details! {
     InviterBefore(id: Uuid) = "inviter_before=" + id,
     /// The number of an invitation's new link.
     Issue(number: i32) = "issue=" + number,
+    JoinLink(id: Uuid) = "join_link=" + id,
     Key(role: String) = "key=" + role,
     Language(tag: String) = "language=" + tag,
     /// The place in the chain of the last pruned record.
@@ -205,6 +206,7 @@ pub enum AuditReason {
     ApplicationRemoved,
     FullSync,
     Granted,
+    JoinLinkRevoked,
     Joined,
     MemberMoved,
     MembershipEnded,
@@ -215,13 +217,14 @@ pub enum AuditReason {
 }
 
 impl AuditReason {
-    const ALL: [Self; 13] = [
+    const ALL: [Self; 14] = [
         Self::AccessWithdrawn,
         Self::AccountDeleted,
         Self::AddressReplaced,
         Self::ApplicationRemoved,
         Self::FullSync,
         Self::Granted,
+        Self::JoinLinkRevoked,
         Self::Joined,
         Self::MemberMoved,
         Self::MembershipEnded,
@@ -247,6 +250,7 @@ impl AuditReason {
             Self::ApplicationRemoved => "application_removed",
             Self::FullSync => "full_sync",
             Self::Granted => "granted",
+            Self::JoinLinkRevoked => "join_link_revoked",
             Self::Joined => "joined",
             Self::MemberMoved => "member_moved",
             Self::MembershipEnded => "membership_ended",
@@ -314,6 +318,7 @@ mod tests {
             (Invitable(true), "invitable=true"),
             (InviterBefore(ID), "inviter_before=ID"),
             (Issue(2), "issue=2"),
+            (JoinLink(ID), "join_link=ID"),
             (Key("admin".into()), "key=admin"),
             (Language("de".into()), "language=de"),
             (LastRemoved("2:ab".into()), "last_removed=2:ab"),

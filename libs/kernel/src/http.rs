@@ -1,6 +1,9 @@
-//! Rules of HTTP that the clients for webhooks and SMS share.
+//! Rules of HTTP and IP that several services share.
 
-use std::time::Duration;
+use std::{
+    net::{IpAddr, Ipv6Addr},
+    time::Duration,
+};
 
 use url::Host;
 
@@ -12,6 +15,16 @@ pub fn is_loopback(host: &Host<&str>) -> bool {
         Host::Domain(name) => *name == "localhost",
         Host::Ipv4(address) => address.is_loopback(),
         Host::Ipv6(address) => address.is_loopback(),
+    }
+}
+
+/// Returns the network by which a rate limit counts a client: its IPv4 address, or the /64 network of its IPv6 address.
+///
+/// That is the part of the address that one customer of a network has alone.
+pub fn client_network(ip: IpAddr) -> IpAddr {
+    match ip.to_canonical() {
+        IpAddr::V6(ip) => IpAddr::V6(Ipv6Addr::from_bits(ip.to_bits() >> 64 << 64)),
+        ip @ IpAddr::V4(_) => ip,
     }
 }
 

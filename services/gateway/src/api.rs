@@ -23,6 +23,7 @@ mod directories;
 mod factors;
 mod invitation_imports;
 mod invitations;
+mod join_links;
 mod keys;
 mod mail_sender;
 mod mail_templates;
@@ -66,6 +67,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .add("permissions", permissions::endpoints())
         .add("invitations", invitations::endpoints())
         .add("invitations", invitation_imports::endpoints())
+        .add("join links", join_links::endpoints())
         .add("access requests", access_requests::endpoints())
         .add("access reviews", access_reviews::endpoints())
         .add("applications", applications::endpoints())

@@ -44,6 +44,7 @@ mod invitations {
     pub(crate) mod invitation_import;
     pub(crate) mod invitation_import_row;
     pub(crate) mod invitation_word;
+    pub(crate) mod join_link;
     pub(crate) mod settlement_queue;
 }
 

@@ -21,6 +21,7 @@ use crate::{
         resource_keys,
     },
     invitations::{self, invitation_imports},
+    join_links,
     members::{memberships, permissions, roles},
     outbound::{feed, webhooks},
     person_views::{account_administrators, member_list, own_data},
@@ -153,6 +154,15 @@ service::rpcs! {
         #[public] decline_invitation_link => invitations::answers::decline_link::decline_link;
         #[public] inspect_invitation_link => invitations::links::inspect_link::inspect_link;
         #[public] renew_invitation_link => invitations::links::renew_by_invitee::renew_link;
+    }
+
+    JoinLinkService {
+        create_join_link => join_links::create::create, JoinLinksCreate;
+        get_join_link => join_links::get::get, JoinLinksRead;
+        list_join_links => join_links::list::list, JoinLinksRead;
+        revoke_join_link => join_links::revoke::revoke, JoinLinksRevoke;
+        use_join_link => join_links::use_link::use_link, JoinLinksUse;
+        #[public] inspect_join_link => join_links::inspect::inspect;
     }
 
     MembershipService {

@@ -12,7 +12,7 @@ pub(crate) mod get;
 pub(crate) mod import;
 pub(crate) mod invitation_imports;
 pub(crate) mod invitee;
-mod inviters_own;
+pub(crate) mod inviters_own;
 pub(crate) mod offer;
 mod one_pending_per_address;
 pub(crate) mod orphans;
@@ -140,9 +140,10 @@ async fn of_onboarding(
     })
 }
 
-/// Adds the roles that an invitation offers to its record in the audit log.
-fn with_offer(record: Record, offer: &invitation::Model) -> Record {
+/// Adds the roles that an invitation offers, and its join link, to its record in the audit log.
+pub(crate) fn with_offer(record: Record, offer: &invitation::Model) -> Record {
     let record = record.detail(AuditDetail::Roles(offer.roles.clone()));
+    let record = record.details(offer.join_link_id.map(AuditDetail::JoinLink));
     match offer.application_roles.as_str() {
         "" => record,
         keys => record.detail(AuditDetail::ApplicationRoles(keys.to_owned())),

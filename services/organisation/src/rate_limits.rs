@@ -1,5 +1,7 @@
 //! The rate limits of this service.
 
+use std::time::Duration;
+
 use cache::{
     Outage::{CountLocally, Refuse},
     RateLimit,
@@ -17,6 +19,15 @@ pub(crate) const ACCOUNT_LOOKUPS: RateLimit =
 /// Requests for a new link with one expired invitation link.
 pub(crate) const LINK_RENEWALS: RateLimit =
     RateLimit::new("invitations:recipient", 3, RateLimit::DAY, CountLocally);
+/// Addresses that one network types into one join link. A whole class can share a network.
+pub(crate) const JOINS_PER_NETWORK: RateLimit =
+    RateLimit::new("join-links:network", 100, Duration::from_mins(10), CountLocally);
+/// Addresses that all networks together type into one join link.
+pub(crate) const JOINS_PER_LINK: RateLimit =
+    RateLimit::new("join-links:link", 2_000, RateLimit::DAY, CountLocally);
+/// Times that one address is typed into the join links of one root.
+pub(crate) const JOINS_PER_RECIPIENT: RateLimit =
+    RateLimit::new("join-links:recipient", 3, RateLimit::DAY, CountLocally);
 /// Names that one caller proposes for members.
 pub(crate) const NAME_PROPOSALS_PER_CALLER: RateLimit =
     RateLimit::new("names:caller", 100, RateLimit::DAY, CountLocally);

@@ -28,10 +28,12 @@ pub(crate) struct Organisations {
     pub cache: Cache,
     pub peers: Peers,
     pub link_key: SealKey,
+    pub join_link_key: SealKey,
     pub callback_key: SealKey,
     pub public_url: String,
     pub max_depth: i32,
     pub api_credentials_per_root: i32,
+    pub allows_join_links: bool,
     pub link_lifetime: Duration,
     pub request_periods: RequestPeriods,
     /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
@@ -66,10 +68,12 @@ impl Organisations {
             cache: infra.cache.clone(),
             peers: infra.peers(NAME)?,
             link_key: infra.seal_key("invitation-link"),
+            join_link_key: infra.seal_key("join-link"),
             callback_key: infra.seal_key("callback"),
             public_url: infra.settings.public_url.clone(),
             max_depth: i32::try_from(infra.settings.organisation_depth)?,
             api_credentials_per_root: i32::try_from(infra.settings.api_credentials_per_root)?,
+            allows_join_links: infra.settings.join_links,
             link_lifetime: infra.settings.invitation_life,
             request_periods: RequestPeriods {
                 overdue: Duration::days(infra.settings.access_request_overdue_days),
@@ -98,8 +102,15 @@ impl Organisations {
     }
 
     /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
-    pub(crate) fn remind_at(&self, now: Time, expires_at: Time) -> Option<Time> {
-        remind::remind_at(now, expires_at, self.reminder)
+    ///
+    /// An invitation from a join link has no reminder, because a stranger may have typed its address.
+    pub(crate) fn remind_at(
+        &self,
+        join_link: Option<Uuid>,
+        now: Time,
+        expires_at: Time,
+    ) -> Option<Time> {
+        remind::remind_at(now, expires_at, self.reminder).filter(|_| join_link.is_none())
     }
 
     /// Returns the caller's current rights at an organisation.

@@ -18,9 +18,9 @@ use crate::{
     backup::{self, BackupOptions},
     client::{
         self, ApiCredentialsCommand, ApplicationsCommand, ApplyCommand, AuditCommand,
-        DeadLettersCommand, DeliveriesCommand, ExplainCommand, InvitationsCommand, MembersCommand,
-        MissedEventsCommand, OrganisationsCommand, OutboxCommand, RequestsCommand, SendersCommand,
-        SuppressionsCommand, TemplatesCommand,
+        DeadLettersCommand, DeliveriesCommand, ExplainCommand, InvitationsCommand,
+        JoinLinksCommand, MembersCommand, MissedEventsCommand, OrganisationsCommand, OutboxCommand,
+        RequestsCommand, SendersCommand, SuppressionsCommand, TemplatesCommand,
     },
     demo,
     doctor::{self, DoctorOptions},
@@ -182,6 +182,13 @@ enum Command {
         options: client::Options,
         #[command(subcommand)]
         command: RequestsCommand,
+    },
+    /// Manage the links with which a whole group asks for invitations.
+    JoinLinks {
+        #[command(flatten)]
+        options: client::Options,
+        #[command(subcommand)]
+        command: JoinLinksCommand,
     },
     /// Register applications (OpenID Connect clients), and grant members access to them.
     Applications {
@@ -368,6 +375,7 @@ impl Cli {
             Command::MissedEvents { options, command } => command.run(&options, out).await,
             Command::Outbox { options, command } => command.run(&options, out).await,
             Command::Suppressions { options, command } => command.run(&options, out).await,
+            Command::JoinLinks { options, command } => command.run(&options, out).await,
             Command::ApiCredentials { options, command } => command.run(&options, out).await,
             Command::Senders { options, command } => command.run(&options, out).await,
             Command::Templates { options, command } => command.run(&options, out).await,

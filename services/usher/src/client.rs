@@ -16,6 +16,7 @@ mod dead_letters;
 mod deliveries;
 mod explain;
 mod invitations;
+mod join_links;
 mod login;
 mod lookup;
 mod members;
@@ -44,6 +45,7 @@ pub use self::{
     deliveries::{DeliveriesCommand, TryAgain},
     explain::ExplainCommand,
     invitations::InvitationsCommand,
+    join_links::JoinLinksCommand,
     members::MembersCommand,
     missed_events::MissedEventsCommand,
     organisations::OrganisationsCommand,

@@ -43,6 +43,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("members", &["permissions", "roles", "memberships"]),
         ("requests_and_reviews", &["access_requests", "access_reviews"]),
         ("invitations", &["", "invitation_imports"]),
+        ("join_links", &[""]),
         ("applications", &["", "application_access"]),
         ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators"]),
         ("tree", &["organisations", "suspension", "onboarding"]),

@@ -14,12 +14,13 @@ enum Class {
     History,
 }
 
-const CLASSES: [(&str, Class); 16] = [
+const CLASSES: [(&str, Class); 17] = [
     ("roles", Live),
     ("organisations", Live),
     ("applications", Live),
     ("group_mappings", Live),
     ("mapped_applications", Live),
+    ("join_links", Live),
     // These two are live while their membership is active, and their application can be used.
     ("membership_roles", Waiting),
     ("application_access", Waiting),
@@ -99,7 +100,7 @@ mod tests {
         entities.push(entity("logos", "png"));
         assert_eq!(check(&entities, &places), [""; 0]);
         assert_eq!(check(&entities, &places.replace("`removals`", "")).len(), 1);
-        entities.push(entity("join_links", "role_keys"));
-        assert_eq!(check(&entities, &places), ["join_links: stores roles, and has no class"]);
+        entities.push(entity("vouchers", "role_keys"));
+        assert_eq!(check(&entities, &places), ["vouchers: stores roles, and has no class"]);
     }
 }

@@ -101,7 +101,7 @@ pub fn unit(field: &FieldDescriptor) -> i64 {
 
 /// Returns true if a duration of zero means that the service chooses one.
 pub fn is_unset_if_zero(field: &FieldDescriptor) -> bool {
-    key(field) == ("CreateInvitationRequest", "life")
+    matches!(key(field), ("CreateInvitationRequest" | "CreateJoinLinkRequest", "life"))
 }
 
 /// Returns true if an empty field is `null`. In answers, every time that is not set is `null`, too.
@@ -148,6 +148,7 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
             "source_id",
             "callback_url",
             "access_request_id",
+            "join_link_id",
             "delivery_state",
             "delivery_reason",
             "obstacle",
@@ -168,6 +169,14 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
             &["organisation_id", "invitation_id", "reason", "column", "message"]
         }
         "InvitationPolicy" => &["default_role", "default_application_id"],
+        "CreateJoinLinkRequest" => &["application_id"],
+        "JoinLink" => &[
+            "url",
+            "application_id",
+            "application_display_name",
+            "obstacle",
+            "creator_display_name",
+        ],
         "Membership" => &["invitation_id", "invitation_diagnosis", "last_sign_in_date", "has_mfa"],
         "MoveOrganisationRequest" => &["new_parent_id"],
         "Organisation" => &[
@@ -219,6 +228,8 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("Invitation", "is_reissue_suppressed" | "may_remind" | "skip_default_application")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
+        | ("JoinLink", "may_revoke")
+        | ("Organisation", "allows_join_links")
         | ("ListApiCredentialsResponse", "may_create" | "may_delete" | "rotatable_ids")
         | ("Organisation", "may_list_api_credentials" | "has_had_api_credentials")
         | ("ListApplicationsResponse", "offers")

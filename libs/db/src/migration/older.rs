@@ -29,6 +29,8 @@ pub enum Feature {
     OfferVariables,
     /// An organisation's default application, which 0.5.0 would leave out of its invitations.
     DefaultApplication,
+    /// Join links. 0.5.0 would keep a link after a move, and renew its invitations after its end.
+    JoinLinks,
 }
 
 impl Feature {
@@ -40,7 +42,8 @@ impl Feature {
             Self::ConflictDecisions
             | Self::ProviderRequests
             | Self::OfferVariables
-            | Self::DefaultApplication => Version(0, 6),
+            | Self::DefaultApplication
+            | Self::JoinLinks => Version(0, 6),
         }
     }
 }

@@ -398,6 +398,26 @@ welcome-no-application = Sie melden sich hier mit <strong>{ $email }</strong> an
 
 ## An invitation that cannot be accepted
 
+join-link = Geben Sie Ihre E-Mail-Adresse ein. Sie erhalten dort eine Einladung.
+    .creator = { $person } hat diesen Link geteilt.
+    .application = Nach dem Beitritt können Sie { $application } benutzen.
+    .approval = Nachdem Sie angenommen haben, muss jemand Ihre Mitgliedschaft genehmigen.
+    .domains = Verwenden Sie Ihre Adresse bei { $domains }.
+    .other-domain = Dieser Link funktioniert nicht mit Adressen bei { $domain }. Verwenden Sie eine andere Adresse, oder bitten Sie um eine persönliche Einladung.
+    .too-many = Dieser Link wurde gerade zu oft benutzt. Versuchen Sie es in { $wait } erneut.
+    .send = Einladung anfordern
+join-link-sent = Falls <strong>{ $email }</strong> mit diesem Link beitreten kann, ist eine Einladung unterwegs. Öffnen Sie den Link in dieser E-Mail.
+    .help = Keine E-Mail? Sehen Sie im Spam-Ordner nach, und prüfen Sie die Adresse. Wenn Sie schon eine Einladung haben oder Mitglied sind, erhalten Sie keine neue E-Mail. Falls nichts hilft, bitten Sie die Person, von der Sie den Link haben, um eine persönliche Einladung.
+    .again = Andere Adresse verwenden
+join-link-invalid = Dieser Link ist ungültig
+    .about = Vielleicht wurde er beim Kopieren abgeschnitten. Fragen Sie die Person, von der Sie ihn haben.
+join-link-ended = Dieser Beitrittslink gilt nicht mehr
+    .about = Bitten Sie die Person, von der Sie ihn haben, um einen neuen Link oder eine persönliche Einladung.
+join-link-full = Dieser Beitrittslink hat keine freien Plätze mehr
+    .about = Falls Sie ihn schon benutzt haben, suchen Sie nach der E-Mail. Fragen Sie sonst die Person, von der Sie ihn haben.
+join-link-paused = Dieser Beitrittslink funktioniert im Moment nicht
+    .about = Versuchen Sie es später erneut, oder fragen Sie die Person, von der Sie ihn haben.
+join-link-administrative = Ein Beitrittslink kann nicht zu einer Rolle führen, die die Organisation verwaltet. Laden Sie die Person stattdessen selbst ein.
 end-invalid = Dieser Link ist ungültig
     .why = Vielleicht wurde er beim Kopieren abgeschnitten, oder eine neuere E-Mail hat ihn ersetzt.
     .next = Öffnen Sie den Link in der neuesten E-Mail, die Sie haben. Falls das nicht hilft, bitten Sie um eine neue Einladung.

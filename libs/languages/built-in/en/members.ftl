@@ -398,6 +398,26 @@ welcome-no-application = You sign in here with <strong>{ $email }</strong>. If y
 
 ## An invitation that cannot be accepted
 
+join-link = Enter your email address, and you get an invitation there.
+    .creator = { $person } has shared this link.
+    .application = After joining, you can use { $application }.
+    .approval = Somebody must approve your membership after you have accepted.
+    .domains = Use your address at { $domains }.
+    .other-domain = This link does not work with addresses at { $domain }. Use another address, or ask for a personal invitation.
+    .too-many = Too many people have just used this link. Try again in { $wait }.
+    .send = Send me an invitation
+join-link-sent = If <strong>{ $email }</strong> can join by this link, an invitation is on its way. Open the link in that email.
+    .help = No email? Look in your spam folder, and check the address. You get no new email if you have an invitation already, or are a member. If nothing helps, ask the person who gave you the link for a personal invitation.
+    .again = Use another address
+join-link-invalid = This link is not valid
+    .about = It may have been cut off when it was copied. Ask the person who gave it to you.
+join-link-ended = This join link has ended
+    .about = Ask the person who gave it to you for a new link, or for a personal invitation.
+join-link-full = This join link has no places left
+    .about = If you have used it already, look for its email. Otherwise ask the person who gave it to you.
+join-link-paused = This join link does not work at the moment
+    .about = Try again later, or ask the person who gave it to you.
+join-link-administrative = A join link cannot lead to a role that administers the organisation. Invite the person yourself instead.
 end-invalid = This link is not valid
     .why = It may have been cut off when it was copied, or a newer email has replaced it.
     .next = Open the link in the newest email that you have. If that does not help, ask the person who invited you to resend the invitation.

@@ -398,6 +398,26 @@ welcome-no-application = Aquí puede iniciar sesión con <strong>{ $email }</str
 
 ## An invitation that cannot be accepted
 
+join-link = Introduzca su dirección de correo y recibirá allí una invitación.
+    .creator = { $person } ha compartido este enlace.
+    .application = Después de unirse, podrá usar { $application }.
+    .approval = Después de que acepte, alguien deberá aprobar su incorporación.
+    .domains = Use su dirección de { $domains }.
+    .other-domain = Este enlace no funciona con direcciones de { $domain }. Use otra dirección o pida una invitación personal.
+    .too-many = Demasiadas personas acaban de usar este enlace. Vuelva a intentarlo dentro de { $wait }.
+    .send = Enviarme una invitación
+join-link-sent = Si <strong>{ $email }</strong> puede unirse con este enlace, recibirá una invitación. Abra el enlace de ese correo.
+    .help = ¿No le llega? Mire en el correo no deseado y compruebe la dirección. Si ya tiene una invitación o ya es miembro, no recibirá otro correo. Si el problema continúa, pida una invitación personal a quien le dio el enlace.
+    .again = Usar otra dirección
+join-link-invalid = Este enlace no es válido
+    .about = Puede que se haya cortado al copiarlo. Consulte a quien se lo dio.
+join-link-ended = Este enlace para unirse ya no está vigente
+    .about = Pida un enlace nuevo o una invitación personal a quien se lo dio.
+join-link-full = A este enlace para unirse no le quedan plazas
+    .about = Si ya lo ha usado, busque su correo. Si no, consulte a quien se lo dio.
+join-link-paused = Este enlace para unirse no funciona por ahora
+    .about = Vuelva a intentarlo más tarde, o consulte a quien se lo dio.
+join-link-administrative = Un enlace para unirse no puede conceder un rol que administre la organización. Invite a la persona directamente.
 end-invalid = Este enlace no es válido
     .why = Puede que se haya cortado al copiarlo o que un correo más reciente lo haya sustituido.
     .next = Abra el enlace del correo más reciente. Si el problema continúa, pida a quien le envió la invitación que la reenvíe.

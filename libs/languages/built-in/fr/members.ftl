@@ -398,6 +398,26 @@ welcome-no-application = Vous vous connectez ici avec <strong>{ $email }</strong
 
 ## An invitation that cannot be accepted
 
+join-link = Saisissez votre adresse e-mail pour y recevoir une invitation.
+    .creator = { $person } a partagé ce lien.
+    .application = Une fois membre, vous pourrez utiliser { $application }.
+    .approval = Après votre acceptation, quelqu’un devra approuver votre adhésion.
+    .domains = Utilisez votre adresse en { $domains }.
+    .other-domain = Ce lien ne fonctionne pas avec les adresses en { $domain }. Utilisez une autre adresse ou demandez une invitation personnelle.
+    .too-many = Trop de personnes viennent d’utiliser ce lien. Réessayez dans { $wait }.
+    .send = Recevoir une invitation
+join-link-sent = Si <strong>{ $email }</strong> peut adhérer avec ce lien, une invitation est en route. Ouvrez le lien de cet e-mail.
+    .help = Pas d’e-mail ? Regardez dans vos courriers indésirables et vérifiez l’adresse. Si vous avez déjà une invitation ou êtes déjà membre, vous ne recevrez pas de nouvel e-mail. Si le problème persiste, demandez une invitation personnelle à la personne qui vous a donné le lien.
+    .again = Utiliser une autre adresse
+join-link-invalid = Ce lien n’est pas valide
+    .about = Il a peut-être été tronqué lors de la copie. Contactez la personne qui vous l’a donné.
+join-link-ended = Ce lien d’adhésion n’est plus valable
+    .about = Demandez un nouveau lien ou une invitation personnelle à la personne qui vous l’a donné.
+join-link-full = Ce lien d’adhésion n’a plus de places
+    .about = Si vous l’avez déjà utilisé, cherchez son e-mail. Sinon, contactez la personne qui vous l’a donné.
+join-link-paused = Ce lien d’adhésion ne fonctionne pas pour le moment
+    .about = Réessayez plus tard, ou contactez la personne qui vous l’a donné.
+join-link-administrative = Un lien d’adhésion ne peut pas donner un rôle qui administre l’organisation. Invitez plutôt la personne vous-même.
 end-invalid = Ce lien n’est pas valide
     .why = Il a peut-être été tronqué lors de la copie, ou remplacé par un e-mail plus récent.
     .next = Ouvrez le lien de l’e-mail le plus récent. Si le problème persiste, demandez à la personne qui vous a envoyé l’invitation de la renvoyer.

@@ -332,6 +332,9 @@ settings! {
     api_credentials_per_root: u32 = |it| it.number();
         number!(0..=100, "0", &[Organisation]),
         "API credentials that the owners of a root can create. With 0 they create none, but existing ones keep working";
+    join_links: bool = |it| it.parse(bool::from_str);
+        plain("true or false", "true", &[Organisation]),
+        "Lets people who may invite create join links. With false, existing links pause too";
     invitation_life: kernel::Duration = |it| it.parse(parse_lifetime);
         plain("a duration such as 48h or 14d, from 1h to 90d", "48h", &[Organisation]),
         "Lifetime of an invitation link";

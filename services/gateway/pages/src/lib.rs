@@ -15,6 +15,7 @@ mod form_messages;
 mod home;
 mod invitation;
 mod invite;
+mod join_link;
 mod keep_factors;
 mod language_switch;
 mod last_owner;
@@ -27,6 +28,7 @@ mod password;
 mod person;
 mod person_name;
 mod platform;
+mod qr_code;
 mod registration;
 mod requests;
 mod rights;
@@ -71,6 +73,7 @@ pub fn routes() -> Router<Gateway> {
         .merge(device::routes())
         .merge(invite::routes())
         .merge(invitation::routes())
+        .merge(join_link::routes())
         .merge(access_request::routes())
         .merge(requests::routes())
         .merge(unsubscribe::routes())

@@ -11,6 +11,7 @@ mod import;
 mod invitation;
 pub(crate) mod invitations;
 mod invite;
+mod join_links;
 mod member;
 mod member_mfa;
 pub(crate) mod members;
@@ -89,6 +90,7 @@ fn console_routes() -> Router<Gateway> {
         .merge(applications::routes())
         .merge(audit_log::routes())
         .merge(import::routes())
+        .merge(join_links::routes())
         .merge(reviews::routes())
         .merge(settings::routes())
 }

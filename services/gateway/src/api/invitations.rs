@@ -101,6 +101,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[MembershipSuspended, SecondFactorRequired])
             .refuses(409, &[DirectoryRequired, RoleFromGroup, LastOwner])
             .refuses(409, &[PasswordAccountsRefused, AccountUnusable])
+            .refuses(409, &[InvitationSuperseded, JoinLinkRoleAdministrative])
             .handle(update),
         Operation::post("/api/organisation-invitations/{id}/reissue", 200)
             .named("reissueInvitation", "Resend an invitation with a new link")
@@ -117,6 +118,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[PasswordAccountsRefused, MembershipSuspended])
             .refuses(409, &[InviterLostRight, InvitationSuperseded])
             .refuses(409, &[AddressSuppressed])
+            .refuses(
+                409,
+                &[JoinLinkEnded, JoinLinkFull, JoinLinksDisabled, JoinLinkRoleAdministrative],
+            )
             .refuses(429, &[TooManyInvitations])
             .handle(reissue),
         Operation::post("/api/organisation-invitations/{id}/resend", 200)
@@ -133,6 +138,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[OrganisationArchived, OrganisationSuspended])
             .refuses(409, &[PasswordAccountsRefused])
             .refuses(409, &[AddressSuppressed])
+            .refuses(
+                409,
+                &[JoinLinkEnded, JoinLinkFull, JoinLinksDisabled, JoinLinkRoleAdministrative],
+            )
             .refuses(429, &[TooManyInvitations])
             .handle(resend),
         Operation::post("/api/organisation-invitations/{id}/correct-email", 201)

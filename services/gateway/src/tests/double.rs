@@ -10,6 +10,7 @@ mod directory_service;
 mod factor_service;
 mod identity_service;
 mod invitation_service;
+mod join_link_service;
 mod linked_identity_service;
 mod notification_service;
 mod open_id_service;
@@ -53,6 +54,7 @@ use api::{
         group_service_server::GroupServiceServer,
         invitation_import_service_server::InvitationImportServiceServer,
         invitation_service_server::InvitationServiceServer,
+        join_link_service_server::JoinLinkServiceServer,
         membership_service_server::MembershipServiceServer,
         onboarding_service_server::OnboardingServiceServer,
         organisation_service_server::OrganisationServiceServer,
@@ -270,6 +272,7 @@ impl Double {
             .add_service(PermissionServiceServer::new(world.clone()))
             .add_service(AccessRequestServiceServer::new(world.clone()))
             .add_service(AccessReviewServiceServer::new(world.clone()))
+            .add_service(JoinLinkServiceServer::new(world.clone()))
             .add_service(ApplicationServiceServer::new(world.clone()))
             .add_service(AuditServiceServer::new(world.clone()))
             .add_service(ChangeServiceServer::new(world.clone()))

@@ -363,6 +363,8 @@ async fn every_change_documents_its_request_headers() {
             // A secret is shown once and never stored, so no answer can be replayed.
             "/api/service-accounts",
             "/api/organisations/{id}/api-credentials",
+            // A stored answer would hold the link, unsealed.
+            "/api/organisations/{id}/join-links",
             "/api/forgotten-password",
             "/api/organisations/{id}/mail-",
             "/api/factor-challenges",

@@ -6,7 +6,9 @@ use service::Infra;
 
 use crate::{
     Organisations, TABLES,
-    entity::{application, change_webhook, invitation, organisation::PLATFORM, root_deletion},
+    entity::{
+        application, change_webhook, invitation, join_link, organisation::PLATFORM, root_deletion,
+    },
     foundation::{
         audit::{chain::Head, write::Record},
         writers::Outdated,
@@ -66,6 +68,8 @@ impl AfterRestore {
         db::full_sync::request_after_restore(&change).await?;
         // A deletion may have been cancelled after the backup.
         root_deletion::postpone_all(&change, change.now).await?;
+        // A link may have been revoked or used up since, and those who joined by it may have been removed.
+        join_link::revoke_below(&change, PLATFORM, change.now).await?;
         // Followers must learn that their cursors have expired, and the broker may lack the outstanding webhooks.
         change_webhook::Entity::delete_many().exec(change.connection()).await?;
         change_webhook::request(&change, application::Entity::find(), change.now).await?;

@@ -1,10 +1,11 @@
-//! Prunes invitations, access requests, access reviews and audit records, if the settings limit their retention.
+//! Prunes old join links. It prunes invitations, access requests, access reviews and audit records too, if the settings
+//! limit their retention.
 
 #[cfg(test)]
 mod tests;
 
 use db::Database;
-use kernel::{Time, first_id};
+use kernel::{Duration, Time, first_id};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -19,11 +20,14 @@ use crate::{
         access_review::{self, Column as Review},
         access_review_item,
         invitation::{self, Column, State},
-        pruned_locale, queued_mail,
+        join_link, pruned_locale, queued_mail,
     },
     foundation::{audit, facts, writers},
     outbound::webhooks::failed_callback,
 };
+
+/// Time after its expiry for which a join link is still listed.
+const JOIN_LINK_RETENTION: Duration = Duration::days(30);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::hourly("organisation.retention-prune", service, |it| Box::pin(prune(it)))
@@ -32,6 +36,8 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     let database = &service.database;
     let now = service.clock.now();
+    let is_old = join_link::Column::ExpiresAt.lt(now - JOIN_LINK_RETENTION);
+    db::prune(database, join_link::Entity::find().filter(is_old)).await?;
     if let Some(retention) = service.invitation_retention {
         prune_invitations(database, now - retention).await?;
     }
@@ -77,7 +83,7 @@ async fn prune_invitations(database: &Database, until: Time) -> Result<(), DbErr
     }
 }
 
-/// Returns the condition that an approval, an email, a webhook or another invitation depends on an invitation.
+/// Returns the condition that an approval, an email, a webhook, a join link or another invitation depends on an invitation.
 fn is_needed(until: Time) -> Expr {
     let approval = access_request::Entity::find()
         .filter(Request::Id.into_expr().eq(Column::AccessRequestId.into_expr()))
@@ -86,6 +92,9 @@ fn is_needed(until: Time) -> Expr {
         .filter(queued_mail::Column::InvitationId.into_expr().eq(Column::Id.into_expr()));
     let webhook = failed_callback::Entity::find()
         .filter(failed_callback::Column::InvitationId.into_expr().eq(Column::Id.into_expr()));
+    // The link counts its uses by its invitations.
+    let link = join_link::Entity::find()
+        .filter(join_link::Column::Id.into_expr().eq(Column::JoinLinkId.into_expr()));
     // Without its successor, the holder of an expired link could renew it.
     let earlier = |column: Column| Expr::col(("earlier", column));
     let superseded = Query::select()
@@ -99,6 +108,7 @@ fn is_needed(until: Time) -> Expr {
     Expr::exists(approval.into_query())
         .or(Expr::exists(email.into_query()))
         .or(Expr::exists(webhook.into_query()))
+        .or(Expr::exists(link.into_query()))
         .or(Column::Email.ne("").and(Expr::exists(superseded)))
 }
 

@@ -1,4 +1,7 @@
-use kernel::{Duration, EmailAddress, Uuid};
+use kernel::{Duration, EmailAddress, Fields, MailDomain, Malformed, Uuid};
+
+/// Allowed email domains of one organisation or join link.
+const MAX_DOMAINS: usize = 50;
 
 /// The fields of an invitation that an organisation can require.
 pub(crate) const REQUIRABLE_FIELDS: [&str; 4] = ["first_name", "last_name", "institution", "role"];
@@ -98,6 +101,23 @@ impl InvitationPolicy {
     pub(crate) fn default_application(&self) -> Option<Uuid> {
         self.nodes.iter().find_map(|node| node.default_application)
     }
+}
+
+/// Reads a list of allowed domains. Returns them normalised and separated by spaces, as the database stores them.
+pub(crate) fn read_domains(fields: &mut Fields, path: &str, texts: &[String]) -> Option<String> {
+    if texts.len() > MAX_DOMAINS {
+        fields.reject(path, Malformed("at most 50 email domains"));
+        return None;
+    }
+    let read = |(index, text): (usize, &String)| {
+        fields.read(format!("{path}[{index}]"), MailDomain::parse(text))
+    };
+    let domains: Vec<_> = texts.iter().enumerate().map(read).collect();
+    let mut domains: Vec<_> = domains.into_iter().collect::<Option<_>>()?;
+    domains.sort();
+    domains.dedup();
+    let texts: Vec<_> = domains.iter().map(MailDomain::as_str).collect();
+    Some(texts.join(" "))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use kernel::{AuditAction, Fields, Malformed, Strength, Time, Uuid, parse_id};
+use kernel::{AuditAction, EmailAddress, Fields, Malformed, Strength, Time, Uuid, parse_id};
 use sea_orm::{DbErr, EntityTrait as _};
 use service::{Caller, CallerKind, RequestKey};
 use tonic::{Request, Status};
@@ -14,7 +14,7 @@ use tracing::Span;
 
 use crate::{
     domain::rights::{Denied, GrantorKind, Rights},
-    entity::{membership, organisation},
+    entity::{invitation::InviterKind, membership, organisation, person},
     error::Error,
     foundation::grants::Grantor,
 };
@@ -101,6 +101,26 @@ impl Call {
             organisation,
             span: Span::current(),
         }
+    }
+
+    /// Creates a call in the name of an inviter who is not present. `None` if their account was erased.
+    pub(crate) async fn of_inviter(
+        connection: &db::Connection,
+        id: Uuid,
+        kind: InviterKind,
+        action: AuditAction,
+        now: Time,
+    ) -> Result<Option<Self>, DbErr> {
+        let (kind, as_of) = match kind {
+            InviterKind::ServiceAccount => (CallerKind::Service { scopes: Vec::new() }, now),
+            InviterKind::Person => {
+                let mut known = person::of(connection, &[id]).await?;
+                let Some(person) = known.remove(&id) else { return Ok(None) };
+                let Ok(email) = EmailAddress::parse(&person.email) else { return Ok(None) };
+                (CallerKind::Person { email, display_name: person.display_name }, person.as_of)
+            }
+        };
+        Ok(Some(Self::in_background(Caller::background(id, kind, as_of), action)))
     }
 
     /// Creates a call by the same caller for one row of an import, or one half of a move. It has its own organisation.

@@ -14,9 +14,9 @@ use sea_orm::entity::prelude::*;
 pub(crate) use self::{
     questions::{
         email_changed_at, ended_memberships, has_changed_member, has_had_credentials, has_left,
-        has_reduced_access, has_withdrawn_access, import_times, is_api_credential, is_overruled,
-        is_repaired_since, is_used, newest_access_webhook, removed_applications, shaped_by,
-        stopped_accounts, was_erased,
+        has_lost_role, has_reduced_access, has_withdrawn_access, import_times, is_api_credential,
+        is_overruled, is_repaired_since, is_used, newest_access_webhook, removed_applications,
+        shaped_by, stopped_accounts, was_erased, was_excluded,
     },
     released::{keep_access_losses, was_corrected},
 };
@@ -43,6 +43,8 @@ pub(crate) enum Kind<'a> {
     MemberLeft,
     /// The membership has ended, for any reason.
     MembershipEnded,
+    /// The member has lost the organisation's role with this key, but not their membership.
+    RoleLost(&'a str),
     /// The member's access to this application was withdrawn.
     AccessWithdrawn(Uuid),
     /// The member has lost a role in this application, but not their access.
@@ -83,6 +85,7 @@ impl<'a> Kind<'a> {
             Self::MemberExcluded => "member_excluded".to_owned(),
             Self::MemberLeft => "member_left".to_owned(),
             Self::MembershipEnded => "membership_ended".to_owned(),
+            Self::RoleLost(key) => format!("role_lost:{}", key.to_ascii_lowercase()),
             Self::AccessWithdrawn(application) => format!("access_withdrawn:{application}"),
             Self::AccessReduced(application) => format!("access_reduced:{application}"),
             Self::RequestOverruled => "request_overruled".to_owned(),

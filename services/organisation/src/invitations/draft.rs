@@ -58,6 +58,9 @@ pub(crate) struct Draft {
     /// True if the caller may learn which member has the address.
     pub may_read_members: bool,
     pub life: Duration,
+    pub join_link: Option<Uuid>,
+    /// See [`invitation::Model::needs_approval`].
+    pub needs_approval: bool,
     inviter: (Uuid, GrantorKind),
 }
 
@@ -188,6 +191,8 @@ impl Draft {
         Ok(Self {
             application_roles: offer.named_access(&resolved),
             has_default_application: false,
+            join_link: None,
+            needs_approval: false,
             gives_no_access: offer.application.is_some() && !resolved.gives_access(),
             organisation,
             root: policy.root(),
@@ -255,6 +260,8 @@ impl Draft {
             roles: BuiltIn::Owner.into(),
             application_roles: Roles::default(),
             has_default_application: false,
+            join_link: None,
+            needs_approval: false,
             gives_no_access: false,
             refuses_accounts: false,
             may_read_members: false,
@@ -330,7 +337,9 @@ impl Draft {
             invitee_id: invitee,
             issue: 1,
             expires_at,
-            remind_at: service.remind_at(now, expires_at),
+            remind_at: service.remind_at(self.join_link, now, expires_at),
+            join_link_id: self.join_link,
+            needs_approval: self.needs_approval,
             version: 1,
             created_at: now,
             updated_at: now,
@@ -373,7 +382,8 @@ fn parse_invitation(
     ParsedInvitation { fields, organisation, email, display_name, offer, life }
 }
 
-fn read_link_lifetime(life: prost_types::Duration) -> Result<Duration, Malformed> {
+/// Reads the lifetime of a link from a request, as [`parse_lifetime`] does.
+pub(crate) fn read_link_lifetime(life: prost_types::Duration) -> Result<Duration, Malformed> {
     let nanos = u32::try_from(life.nanos).ok();
     let life = nanos.and_then(|nanos| Duration::new(life.seconds, nanos / 1_000 * 1_000));
     parse_lifetime(life.unwrap_or_default())

@@ -24,7 +24,7 @@ use crate::{
     },
     invitations,
     outbound::mail_queue,
-    shared_rules::people,
+    shared_rules::{offers::join_links, people},
 };
 
 /// A change of an invitation.
@@ -65,6 +65,9 @@ pub(crate) async fn apply(
     rights.require_to_give(&before, call.grantor_kind(), found.membership_expires_at)?;
     let grantor = call.grantor(rights, found.invitee_id);
     let offered = resolved.clone().authorise(&grantor, offer.validity.expires_at)?;
+    if found.join_link_id.is_some() {
+        join_links::require_plain_roles(&offered.roles)?;
+    }
     // As with roles, the caller needs the right for the offer before and after.
     grantor.require_to_offer_attributes(&found.attributes())?;
     grantor.require_to_offer_attributes(&offer.attributes)?;
@@ -94,7 +97,8 @@ pub(crate) async fn apply(
         roles: resolved.roles.to_string(),
         application_roles: application_roles.to_string(),
         expires_at: expires_at.unwrap_or(found.expires_at),
-        remind_at: expires_at.map_or(found.remind_at, |at| service.remind_at(now, at)),
+        remind_at: expires_at
+            .map_or(found.remind_at, |at| service.remind_at(found.join_link_id, now, at)),
         version: found.version + 1,
         updated_at: now,
         ..offer.apply_to(found.clone())

@@ -13,14 +13,14 @@ use crate::{
 };
 
 /// Returns true if the caller is this inviter, and may still invite. The scope `api` keeps its released limits.
-pub(super) fn applies(call: &Call, rights: &Rights, inviter: Uuid) -> bool {
+pub(crate) fn applies(call: &Call, rights: &Rights, inviter: Uuid) -> bool {
     inviter == call.subject
         && call.acts_below()
         && rights.require(Permission::InvitationsCreate).is_ok()
 }
 
 /// Requires a permission for the invitations of an inviter, unless they are the caller's own.
-pub(super) fn or_require(
+pub(crate) fn or_require(
     call: &Call,
     rights: &Rights,
     inviter: Uuid,

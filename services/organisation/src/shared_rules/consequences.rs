@@ -10,7 +10,7 @@
 //! table in the order of their keys.
 //!
 //! 1. The row of the idempotent request, of the inbox, or of the [`deferred`] settlement.
-//! 2. The directory, the invitation import, or the access review.
+//! 2. The directory, the invitation import, the join link, or the access review.
 //! 3. The shape of trees (`lock_trees`, `lock_trees_shared`): the platform's row, then a row for each root.
 //! 4. The roles of the root (`lock_roles`).
 //! 5. Invitations ([`settlement::lock_offered`]), then their rows in the mail queue.
@@ -31,6 +31,7 @@
 //! - An acceptance, an approval, a restored or moved membership and a new request lock a membership before the person.
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
 //! - An invitation locks its invitee early, but that lock conflicts only with `orphans::mark`, which takes no other.
+//! - An invitation that gets a new link, an archiving, a move and an erasure lock join links late.
 //! - Several decisions of an access review repeat 8 and 9 for each member.
 //! - A batch of a root's deletion locks its archived organisation first.
 //! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all

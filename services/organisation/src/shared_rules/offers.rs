@@ -3,6 +3,7 @@
 //! This folder has no use cases. It holds the steps that those three ways share.
 
 pub(crate) mod invitation_rate_limits;
+pub(crate) mod join_links;
 pub(crate) mod recipient;
 mod sso_required;
 pub(crate) mod target_application;

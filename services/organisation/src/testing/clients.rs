@@ -8,6 +8,7 @@ use api::organisation::v1::{
     group_service_client::GroupServiceClient,
     invitation_import_service_client::InvitationImportServiceClient,
     invitation_service_client::InvitationServiceClient,
+    join_link_service_client::JoinLinkServiceClient,
     membership_service_client::MembershipServiceClient,
     onboarding_service_client::OnboardingServiceClient,
     organisation_service_client::OrganisationServiceClient,
@@ -46,6 +47,10 @@ impl Account {
 
     pub(crate) fn invitations(&self) -> InvitationServiceClient<Connection> {
         InvitationServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn join_links(&self) -> JoinLinkServiceClient<Connection> {
+        JoinLinkServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn access_requests(&self) -> AccessRequestServiceClient<Connection> {

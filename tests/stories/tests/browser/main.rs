@@ -19,6 +19,7 @@ mod help_desk;
 mod imports;
 mod invited;
 mod inviting;
+mod join_link;
 mod keyboard;
 mod keycloak;
 mod languages;

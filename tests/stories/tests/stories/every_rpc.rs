@@ -69,6 +69,7 @@ pub const PUBLIC: &[&str] = &[
     "usher.organisation.v1.InvitationService/DeclineInvitationLink",
     "usher.organisation.v1.InvitationService/InspectInvitationLink",
     "usher.organisation.v1.InvitationService/RenewInvitationLink",
+    "usher.organisation.v1.JoinLinkService/InspectJoinLink",
     "usher.organisation.v1.OrganisationService/GetAppearance",
     "usher.organisation.v1.OrganisationService/GetLogo",
 ];

@@ -28,6 +28,7 @@ mod invitation_costs;
 mod invitation_form;
 mod invitation_roles;
 mod invitations;
+mod join_links;
 mod keys;
 mod leavers;
 mod links;

@@ -15,6 +15,29 @@ pub(crate) const INVITED_ADDRESS: &[Row] = &[
     (Reason(TooManyInvitations), "email", "invite-too-many"),
 ];
 
+/// The address that a visitor types into the page of a join link.
+pub(crate) const JOINING_ADDRESS: &[Row] = &[
+    (Field("email"), "email", "wrong-address"),
+    (Reason(DomainNotAllowed), "email", "join-link.other-domain"),
+    (Reason(PasswordAccountsRefused), "email", "directory-only"),
+    (Reason(TooManyInvitations), "email", "join-link.too-many"),
+];
+
+/// A new join link, before the rows of [`OFFER`].
+pub(crate) const JOIN_LINK: &[Row] = &[
+    (Field("allowed_domains"), "allowed_domains", "join-link-domains.wrong"),
+    (Field("max_uses"), "max_uses", "join-link-uses.wrong"),
+    (Field("life"), "days", "invitation-wrong-life"),
+    (Reason(JoinLinkUnrestricted), "allowed_domains", "join-link-domains.missing"),
+    (Reason(DomainNotAllowed), "allowed_domains", "invite-domain"),
+    (Reason(JoinLinkRoleAdministrative), "role", "join-link-administrative"),
+    (Reason(PermissionMissing), "application", "problem-forbidden"),
+    (Reason(JoinLinkFieldsRequired), "create", "join-link-obstacle.fields"),
+    (Reason(JoinLinksDisabled), "create", "join-link-obstacle.disabled"),
+    (Reason(TooManyJoinLinks), "create", "join-links.too-many"),
+    (Reason(TooManyInvitations), "create", "invite-too-many"),
+];
+
 /// The contents of an invitation.
 pub(crate) const OFFER: &[Row] = &[
     (Field("first_name"), "first_name", "name-wrong"),
@@ -52,6 +75,10 @@ pub(crate) const EXISTING_INVITATION: &[Row] = &[
     (Reason(InvitationExpired), "changed", "invitation-settled"),
     (Reason(InviterLostRight), "changed", "invitation-not-resendable"),
     (Reason(InvitationSuperseded), "changed", "invitation-not-resendable"),
+    (Reason(JoinLinkEnded), "changed", "invitation-not-resendable"),
+    (Reason(JoinLinkFull), "changed", "invitation-not-resendable"),
+    (Reason(JoinLinksDisabled), "changed", "invitation-not-resendable"),
+    (Reason(JoinLinkRoleAdministrative), "changed", "join-link-administrative"),
     (Reason(PermissionMissing), "changed", "problem-forbidden"),
 ];
 

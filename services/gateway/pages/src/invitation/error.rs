@@ -60,7 +60,9 @@ impl DeadEnd {
             Reason::LinkExpired | Reason::InvitationExpired => Self::Expired,
             Reason::LinkRevoked | Reason::InvitationRevoked => Self::Revoked,
             Reason::InvitationDeclined => Self::Declined,
-            Reason::InviterLostRight | Reason::InvitationSuperseded => Self::Withdrawn,
+            Reason::InviterLostRight
+            | Reason::InvitationSuperseded
+            | Reason::JoinLinkRoleAdministrative => Self::Withdrawn,
             Reason::OrganisationArchived
             | Reason::DomainNotAllowed
             | Reason::PasswordAccountsRefused => Self::Closed,

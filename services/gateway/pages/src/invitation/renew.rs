@@ -18,27 +18,20 @@ pub(super) async fn renew(
     _: Form,
 ) -> Result<Response, LinkError> {
     let request = RenewInvitationLinkRequest { link_token };
-    match gateway
-        .invitations(Auth::Anonymous)
-        .renew_invitation_link(request)
-        .await
-        .map_err(Problem::from)
-    {
-        Ok(_) => Ok(notice(StatusCode::OK, "renew-sent", None)),
-        Err(problem) if problem.reason() == Reason::TooManyInvitations => {
-            Ok(notice(problem.status, "renew-later", None))
+    let Err(status) = gateway.invitations(Auth::Anonymous).renew_invitation_link(request).await
+    else {
+        return Ok(notice(StatusCode::OK, "renew-sent", None));
+    };
+    let problem = Problem::from(status);
+    Ok(match problem.reason() {
+        Reason::TooManyInvitations => notice(problem.status, "renew-later", None),
+        Reason::AddressSuppressed => notice_with_help(problem.status, "renew-suppressed"),
+        Reason::InvitationPending | Reason::InvitationSuperseded => {
+            notice(StatusCode::GONE, "renew-superseded", Some("/sign-in"))
         }
-        Err(problem) if problem.reason() == Reason::AddressSuppressed => {
-            Ok(notice_with_help(problem.status, "renew-suppressed"))
-        }
-        Err(problem)
-            if matches!(
-                problem.reason(),
-                Reason::InvitationPending | Reason::InvitationSuperseded
-            ) =>
-        {
-            Ok(notice(StatusCode::GONE, "renew-superseded", Some("/sign-in")))
-        }
-        Err(problem) => Err(problem.into()),
-    }
+        Reason::JoinLinkEnded => notice_with_help(StatusCode::GONE, "join-link-ended"),
+        Reason::JoinLinkFull => notice_with_help(StatusCode::FORBIDDEN, "join-link-full"),
+        Reason::JoinLinksDisabled => notice_with_help(StatusCode::FORBIDDEN, "join-link-paused"),
+        _ => return Err(problem.into()),
+    })
 }

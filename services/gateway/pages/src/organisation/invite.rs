@@ -3,6 +3,7 @@
 mod application_choice;
 pub(super) mod application_field;
 mod earlier;
+pub(super) mod join_link;
 mod member;
 mod name;
 pub(super) mod offers;

@@ -7,7 +7,7 @@ mod branding;
 mod colleagues;
 mod delete;
 mod help;
-mod invitations;
+pub(super) mod invitations;
 mod mail;
 pub(super) mod mails;
 mod move_to;

@@ -1,5 +1,3 @@
-use std::fmt::Write;
-
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use askama::Template;
 use axum::response::Response;
@@ -11,7 +9,6 @@ use gateway_web::{
     session::path_with_next,
     translate,
 };
-use qrcodegen::{QrCode, QrCodeEcc};
 
 use super::ReturnTo;
 use crate::{
@@ -172,16 +169,5 @@ impl Question {
             url.as_ref().and_then(|url| url.query_pairs().find(|(name, _)| name == "secret"));
         let secret = Vec::from_iter(secret.unwrap_or_default().1.chars());
         Vec::from_iter(secret.chunks(4).map(String::from_iter)).join(" ")
-    }
-
-    /// Returns the width of the QR code for an authenticator app, and the SVG path of its dark squares. It has a margin of four.
-    fn picture(&self) -> Option<(i32, String)> {
-        let code = QrCode::encode_text(&self.challenge.app_url, QrCodeEcc::Medium).ok()?;
-        let mut path = String::new();
-        let squares = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));
-        for (x, y) in squares.filter(|&(x, y)| code.get_module(x, y)) {
-            write!(path, "M{} {}h1v1h-1z", x + 4, y + 4).ok()?;
-        }
-        Some((code.size() + 8, path))
     }
 }

@@ -35,6 +35,7 @@ use api::{
         group_service_client::GroupServiceClient,
         invitation_import_service_client::InvitationImportServiceClient,
         invitation_service_client::InvitationServiceClient,
+        join_link_service_client::JoinLinkServiceClient,
         membership_service_client::MembershipServiceClient,
         organisation_service_client::OrganisationServiceClient,
         permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
@@ -220,6 +221,10 @@ impl Gateway {
 
     pub fn invitation_imports(&self, auth: Auth) -> InvitationImportServiceClient<Peer> {
         InvitationImportServiceClient::new(self.peers.organisation(auth))
+    }
+
+    pub fn join_links(&self, auth: Auth) -> JoinLinkServiceClient<Peer> {
+        JoinLinkServiceClient::new(self.peers.organisation(auth))
     }
 
     pub fn access_requests(&self, auth: Auth) -> AccessRequestServiceClient<Peer> {

@@ -1,4 +1,4 @@
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::net::{IpAddr, Ipv4Addr};
 
 use ipnet::IpNet;
 use kernel::{Fields, Malformed};
@@ -7,9 +7,7 @@ use tonic::Request;
 
 use crate::error::Error;
 
-/// The network that a call comes from: an IPv4 address, or the /64 network of an IPv6 address.
-///
-/// That is the part of the address that one customer of a network has alone.
+/// The [network](kernel::client_network) that a call comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct ClientNetwork(IpAddr);
 
@@ -40,13 +38,7 @@ impl ClientNetwork {
 
 impl From<IpAddr> for ClientNetwork {
     fn from(ip: IpAddr) -> Self {
-        Self(match ip.to_canonical() {
-            IpAddr::V6(ip) => {
-                let network = ip.to_bits() >> 64 << 64;
-                IpAddr::V6(Ipv6Addr::from_bits(network))
-            }
-            ip @ IpAddr::V4(_) => ip,
-        })
+        Self(kernel::client_network(ip))
     }
 }
 

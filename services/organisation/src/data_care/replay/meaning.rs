@@ -238,6 +238,8 @@ pub(super) fn effects(
         | OrganisationsDelete
         | UsersDispose
         | UsersSignOut => Vec::new(),
+        // All join links end after a restore.
+        JoinLinksCreate | JoinLinksRevoke | JoinLinksUse => Vec::new(),
         // These take no right away, or only by a consequence that has its own record.
         AccessRequestsCreate
         | AccessRequestsReject
@@ -303,6 +305,7 @@ pub(super) fn effects(
         | InvitationsGetMail
         | InvitationsList
         | InvitationsListOwn
+        | JoinLinksRead
         | MembersCountManagers
         | MembersGet
         | MembersGetMail

@@ -71,7 +71,7 @@ fn continues(action: AuditAction) -> bool {
         | ApplicationsGet | ApplicationsGetPersonAccess | ApplicationsList | ApplicationsListAccess
         | ApplicationsListFailedCallbacks | ApplicationsListOwn | AuditExport | AuditList | ChangesList
         | GroupMappingsGet | GroupMappingsList | InvitationImportsGet | InvitationImportsList
-        | InvitationImportsListRows | InvitationsGet | InvitationsList | InvitationsListOwn
+        | InvitationImportsListRows | InvitationsGet | InvitationsList | InvitationsListOwn | JoinLinksRead
         | MembersGet | MembersList | MembersListOwn | OrganisationsGet | OrganisationsGetPath | OrganisationsList
         | PermissionsExplain | PermissionsListSubject | RolesGet | RolesList | ApplicationsSendTestCallback
         // These take rights away, or tell an application of that.
@@ -79,7 +79,7 @@ fn continues(action: AuditAction) -> bool {
         | AccessReviewsDecide | AccessReviewsRemind | AccessReviewsUpdate | ApplicationsRemove
         | ApplicationsResendFailedCallbacks | ApplicationsRotateCallbackSecret | ApplicationsRotateClientSecret
         | ApplicationsWithdrawAccess | InvitationImportsDelete | InvitationImportsStop | InvitationsDecline
-        | InvitationsRevoke | MembersRemove | MembersSuspend | OrganisationsArchive
+        | InvitationsRevoke | JoinLinksRevoke | MembersRemove | MembersSuspend | OrganisationsArchive
         // These can take rights away. They refuse any gain.
         | ApiCredentialsCheck | ApplicationsGrantAccess | MembersUpdate | RolesDelete | RolesUpdate
     )

@@ -67,6 +67,10 @@ pub(crate) struct Model {
     pub state: State,
     /// The access request whose approval the acceptance waits for.
     pub access_request_id: Option<Uuid>,
+    /// The join link with which the invitee has asked for the invitation. It may have been deleted since.
+    pub join_link_id: Option<Uuid>,
+    /// True if that link was open to every domain. Then the approval stays required, even if the policy changes.
+    pub needs_approval: bool,
     pub locale: String,
     pub inviter_id: Uuid,
     pub inviter_kind: InviterKind,
@@ -234,6 +238,7 @@ impl Model {
             source_id: self.source_id,
             callback_url: self.callback_url,
             access_request_id: api::optional_id(self.access_request_id),
+            join_link_id: api::optional_id(self.join_link_id),
             etag: db::etag(self.version),
             issue: self.issue,
             delivery_state: DeliveryState::to_proto(self.delivery_state).into(),

@@ -141,6 +141,7 @@ impl Model {
             inherited_attributes: BTreeMap::new(),
             may_list_api_credentials: false,
             has_had_api_credentials: false,
+            allows_join_links: false,
             may_set_platform_attributes: false,
             reserved_roles: self.reserved_roles.split_whitespace().map(str::to_owned).collect(),
             may_reserve_roles: false,

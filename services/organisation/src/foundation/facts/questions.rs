@@ -38,6 +38,25 @@ pub(crate) async fn has_changed_member(
     Ok(changes.one(connection).await?.is_some())
 }
 
+/// Returns true if a person was ever suspended or removed at an organisation, or has left it.
+pub(crate) async fn was_excluded(
+    connection: &db::Connection,
+    (person, organisation): MemberKey,
+) -> Result<bool, DbErr> {
+    let exclusions = about(connection, &[person], &[Kind::MemberExcluded]);
+    Ok(exclusions.filter(Column::OrganisationId.eq(organisation)).one(connection).await?.is_some())
+}
+
+/// Returns true if a member has ever lost the role with this key. Ask only about a role that they lack now.
+pub(crate) async fn has_lost_role(
+    connection: &db::Connection,
+    (person, organisation): MemberKey,
+    key: &str,
+) -> Result<bool, DbErr> {
+    let losses = about(connection, &[person], &[Kind::RoleLost(key)]);
+    Ok(losses.filter(Column::OrganisationId.eq(organisation)).one(connection).await?.is_some())
+}
+
 /// Returns true if, after the identifier `since` was made, a member's access to an application was withdrawn.
 pub(crate) async fn has_withdrawn_access(
     connection: &db::Connection,

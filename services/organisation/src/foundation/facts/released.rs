@@ -10,7 +10,8 @@ use kernel::{
 };
 use sea_orm::{
     ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::SelectStatement,
+    entity::prelude::*,
+    sea_query::{Func, SelectStatement},
 };
 
 use super::{Kind, Scope};
@@ -32,8 +33,9 @@ pub(super) fn select(
     kind: Kind<'_>,
 ) -> Vec<SelectStatement> {
     let Some((shows_it, pruned_kinds)) = evidence(kind) else { return Vec::new() };
-    // Release 0.5.0 marks its records as having facts, but stores none of this kind.
-    let lacks_fact = (!matches!(kind, Kind::ShapedBy(_))).then(|| Column::HasFacts.eq(false));
+    // Release 0.5.0 marks its records as having facts, but stores none of these kinds.
+    let is_new_kind = matches!(kind, Kind::ShapedBy(_) | Kind::RoleLost(_));
+    let lacks_fact = (!is_new_kind).then(|| Column::HasFacts.eq(false));
     let records = scope
         .rows::<Entity>(connection, Column::TargetId, Column::OrganisationId)
         .apply_if(lacks_fact, QueryFilter::filter)
@@ -72,6 +74,12 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
             is_about("membership"),
             vec![PrunedKind::Member, PrunedKind::MemberSet, PrunedKind::MemberEnded],
         ),
+        // The record of a change names the roles before it. A member who lacks one of those now has lost it.
+        Kind::RoleLost(key) => {
+            let names_it = format!("%before=%{}%", key.to_ascii_lowercase());
+            let details = Func::lower(Column::Details.into_expr());
+            (is_about("membership").and(details.like(names_it)), vec![])
+        }
         Kind::AccessWithdrawn(application) => {
             (did(&[ApplicationsWithdrawAccess]).and(is_about_access(application)), vec![])
         }

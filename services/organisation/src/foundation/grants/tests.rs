@@ -10,6 +10,7 @@
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
 //! - `ledger`: what was taken away, and the tries to get it back.
+//! - `join_links`: links that people make, use and revoke. None may bring an account back.
 //! - `adoption`: edits and take-overs of invitations.
 //! - `definitions`: changed, replaced and default roles.
 //! - `credentials`: an API credential, and the rotation of its secret.
@@ -28,6 +29,7 @@ mod definitions;
 mod directory;
 mod inheritance;
 mod invariants;
+mod join_links;
 mod ledger;
 mod managing;
 mod origins;
@@ -50,6 +52,7 @@ use testkit::{TestInfra, size};
 
 use self::{
     directory::Directory,
+    join_links::Links,
     ledger::Ledger,
     snapshot::Snapshot,
     steps::{Kind, Target},
@@ -72,6 +75,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     let seeds: Range<u64> = requested.as_deref().map_or(1..size(5, 13), crate::tests::range);
     let mut done = BTreeMap::<Kind, usize>::new();
     let mut by_applications = 0;
+    let mut tries_to_return = 0;
     for seed in seeds.clone() {
         let mut world = World::create(seed).await;
         let mut before = Snapshot::read(&world, None).await;
@@ -116,15 +120,18 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
             if answer == "OK" && world.ledger.note(&step, &before, &after) {
                 world.plan_tries(step.subject, &before);
             }
+            world.note_for_links(&step, &before, &after);
             world.note_lapses(&step, &before, &after);
             before = after;
         }
+        tries_to_return += world.links.tries_to_return;
     }
     let succeeded: usize = done.values().sum();
     println!("{} steps, of which {succeeded} succeeded: {done:?}", seeds.count() * STEPS);
     if requested.is_none() {
         let never = Vec::from_iter(steps::kinds().filter(|kind| !done.contains_key(kind)));
         assert!(never.is_empty(), "these steps never succeeded: {never:?}");
+        assert!(tries_to_return >= 3, "removed people tried only {tries_to_return} links");
         assert!(by_applications >= 10, "applications took only {by_applications} steps");
     }
 }
@@ -141,6 +148,7 @@ struct World {
     /// The directory counts as a manager.
     consents: HashSet<(Uuid, Uuid)>,
     ledger: Ledger,
+    links: Links,
     /// The steps that come before any further one is drawn.
     tries: VecDeque<(Kind, Target)>,
     /// The API credential and its root.
@@ -162,6 +170,7 @@ impl World {
             accounts: BTreeMap::new(),
             consents: HashSet::new(),
             ledger: Ledger::default(),
+            links: Links::default(),
             tries: VecDeque::new(),
             credential: Default::default(),
             default_setters: BTreeSet::new(),

@@ -22,7 +22,7 @@ use crate::{
     members::memberships::accounts::{Account, account_of_invitee},
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
-        offers::{self, recipient::fulfil_invitation},
+        offers::{self, join_links, recipient::fulfil_invitation},
         people,
     },
 };
@@ -81,12 +81,15 @@ pub(crate) async fn accept(
     let inviter =
         membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
             .await?;
-    let Acceptance { offer, policy, is_first_owner, .. } =
+    let Acceptance { offer, needs_approval, is_first_owner } =
         evaluate(&change, &found, &inviter).await?;
+    // The use of the link has checked this too, but the invitee or their rights may have changed since.
+    if found.join_link_id.is_some() && join_links::would_bring_back(&change, &found).await? {
+        return Err(Error::InvitationSuperseded);
+    }
     // The invited address was checked with the invitation, but the person may have another one by now.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
     if email != found.email {
-        // The offer's policy leaves out whether SSO is required.
         let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
         offers::require_address(&change, &policy, email).await?;
     }
@@ -98,7 +101,7 @@ pub(crate) async fn accept(
     }
     call.require_strength(sign_in.strength())?;
     people::remember_caller(&change, call).await?;
-    if policy.approval_required() && !is_first_owner {
+    if needs_approval {
         found.access_request_id =
             approval_required::request_approval(service, &change, &found, &offer.roles).await?;
     }

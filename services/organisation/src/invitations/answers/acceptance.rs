@@ -33,13 +33,13 @@ use crate::{
         grants::{Holding, ResolvedOffer},
     },
     invitations::{inviters_own, platform_callback},
-    shared_rules::offers::require_domain,
+    shared_rules::offers::{join_links, require_domain},
 };
 
-/// The result of accepting an offer: the rights that it gives, and the organisation's invitation policy.
+/// The result of accepting an offer.
 pub(crate) struct Acceptance {
     pub offer: Holding,
-    pub policy: InvitationPolicy,
+    pub needs_approval: bool,
     /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
     pub is_first_owner: bool,
 }
@@ -73,7 +73,7 @@ struct AcceptanceContext {
 /// - The invitation is pending.
 /// - The organisation is not archived or suspended, and still allows the invited address.
 /// - The invitee is not a suspended member.
-/// - The roles exist.
+/// - The roles exist. If the invitation is from a join link, none is administrative.
 /// - The inviter is no disabled or deleted service account.
 /// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no such right,
 ///   but their roles in an application must still be invitable.
@@ -139,6 +139,7 @@ pub(crate) async fn build_protos(
     let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     let context = AcceptanceContext::read(connection, &open).await?;
     let places = Vec::from_iter(open.iter().map(|offer| offer.organisation_id));
+    let ended_links = join_links::find_ended(connection, &open, now).await?;
     let bounds = match call {
         Some(call) => call.bounds(connection, &places).await?,
         None => Bounds::Everywhere,
@@ -164,9 +165,8 @@ pub(crate) async fn build_protos(
             invitation.gives_no_access = context.gives_no_access(offer);
             invitation.applies_below = context.applies_below(offer);
             match context.evaluate(offer, &inviter, now) {
-                Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
-                    invitation.approval_required = policy.approval_required()
-                        && !is_first_owner
+                Ok(Acceptance { offer: Holding { roles, .. }, needs_approval, .. }) => {
+                    invitation.approval_required = needs_approval
                         && !is_first_approver(connection, offer, &roles, now).await?;
                 }
                 // Inviting a colleague must not reveal their suspension.
@@ -188,6 +188,8 @@ pub(crate) async fn build_protos(
         };
         if let Some((call, rights)) = caller.filter(|(call, _)| !stays_orphan(call)) {
             context.add_allowed(invitation, offer, call, &rights);
+            invitation.may_reissue &=
+                offer.join_link_id.is_none_or(|id| !ended_links.contains(&id));
         }
     }
     Ok(invitations)
@@ -289,8 +291,13 @@ impl AcceptanceContext {
         }
         let is_first_owner = self.first_owners.contains(&offer.id);
         let rights = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        if offer.join_link_id.is_some() {
+            join_links::require_plain_roles(&rights.roles)?;
+        }
+        let needs_approval =
+            (policy.approval_required() || offer.needs_approval) && !is_first_owner;
         let offer = Holding { attributes: offer.attributes(), ..rights };
-        Ok(Acceptance { offer, policy, is_first_owner })
+        Ok(Acceptance { offer, needs_approval, is_first_owner })
     }
 
     /// Returns the invitee's membership, unless it has ended.

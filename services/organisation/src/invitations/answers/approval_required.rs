@@ -48,7 +48,8 @@ pub(crate) async fn is_first_approver(
     roles: &Roles,
     now: Time,
 ) -> Result<bool, DbErr> {
-    if !roles.permissions().contains(Permission::RequestsDecide) {
+    // Nobody has chosen the visitor of a join link.
+    if found.join_link_id.is_some() || !roles.permissions().contains(Permission::RequestsDecide) {
         return Ok(false);
     }
     let deadlines = Deadlines { remind_at: now, due_at: now, expires_at: now };

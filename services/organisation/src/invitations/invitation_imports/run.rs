@@ -4,23 +4,22 @@ use api::{
         ErrorReason, ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
     },
 };
-use kernel::{AuditAction, AuditDetail, Duration, EmailAddress};
+use kernel::{AuditAction, AuditDetail, Duration};
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, LockType, OnConflict},
 };
-use service::{Caller, CallerKind, Timer};
+use service::Timer;
 use tonic::Status;
 
 use crate::{
     Organisations,
     domain::permission::Permission,
     entity::{
-        invitation::InviterKind,
         invitation_import::{Column, Entity, Model, State},
         invitation_import_row::{self as import_row, State as RowState},
-        organisation, person,
+        organisation,
     },
     error::Error,
     foundation::{audit::write::Record, call::Call, change::Change},
@@ -208,19 +207,10 @@ pub(crate) async fn call_of_inviter(
     service: &Organisations,
     import: &Model,
 ) -> Result<Option<Call>, DbErr> {
-    let (kind, as_of) = match import.inviter_kind {
-        InviterKind::ServiceAccount => {
-            (CallerKind::Service { scopes: Vec::new() }, service.clock.now())
-        }
-        InviterKind::Person => {
-            let mut known = person::of(service.database.read(), &[import.inviter_id]).await?;
-            let Some(person) = known.remove(&import.inviter_id) else { return Ok(None) };
-            let Ok(email) = EmailAddress::parse(&person.email) else { return Ok(None) };
-            (CallerKind::Person { email, display_name: person.display_name }, person.as_of)
-        }
-    };
-    let caller = Caller::background(import.inviter_id, kind, as_of);
-    Ok(Some(Call::in_background(caller, AuditAction::InvitationsImport)))
+    let Model { inviter_id, inviter_kind, .. } = *import;
+    let action = AuditAction::InvitationsImport;
+    Call::of_inviter(service.database.read(), inviter_id, inviter_kind, action, service.clock.now())
+        .await
 }
 
 /// Writes the outcome into a row.

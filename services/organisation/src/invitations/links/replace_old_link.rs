@@ -18,7 +18,10 @@ use crate::{
         links::superseded::is_superseded,
     },
     outbound::mail_queue,
-    shared_rules::{consequences::settlement, offers},
+    shared_rules::{
+        consequences::settlement,
+        offers::{self, join_links},
+    },
 };
 
 /// The inviter of the new link, with their rights at the organisation.
@@ -59,7 +62,7 @@ pub(crate) async fn keep_inviter(
 
 /// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.
 ///
-/// Errors: the invitation is neither pending nor expired, or nobody could accept it.
+/// Errors: the invitation is neither pending nor expired, its join link has ended, or nobody could accept it.
 /// Event: `organisation.invitation.reissued.v1`.
 pub(crate) async fn begin<'a>(
     service: &Organisations,
@@ -78,7 +81,12 @@ pub(crate) async fn begin<'a>(
     }
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
-    let expires_at = now + policy.life().unwrap_or(service.link_lifetime);
+    let mut life = policy.life().unwrap_or(service.link_lifetime);
+    if let Some(link) = found.join_link_id {
+        join_links::lock_active(&change, link, has_expired).await?;
+        life = life.min(join_links::JOIN_INVITATION_LIFETIME);
+    }
+    let expires_at = now + life;
     let reissued = Update::new(invitation::Entity, Column::Id.eq(id), now)
         .set(Column::State, State::Pending)
         .set(Column::Issue, Expr::col(Column::Issue).add(1))
@@ -87,7 +95,7 @@ pub(crate) async fn begin<'a>(
         .set(Column::NeedsLink, invitee.needs_link)
         .set(Column::InviterKind, inviter.kind)
         .set(Column::ExpiresAt, expires_at)
-        .set(Column::RemindAt, service.remind_at(now, expires_at))
+        .set(Column::RemindAt, service.remind_at(found.join_link_id, now, expires_at))
         // Forget the delivery of earlier emails: their link no longer works.
         .set(Column::DeliveryState, DeliveryState::Queued)
         .set(Column::DeliveryReason, "")

@@ -15,8 +15,8 @@ use crate::{
     entity::{
         access_request,
         invitation::{Column, Entity, Model, State},
-        invitation_import, invitation_import_row as import_row, invitation_word, lapsed_membership,
-        person, removal,
+        invitation_import, invitation_import_row as import_row, invitation_word, join_link,
+        lapsed_membership, person, removal,
     },
     foundation::{
         facts,
@@ -32,7 +32,8 @@ const ROWS_PER_READ: u64 = 1_000;
 
 /// Clears a user's settled invitations, their rows in uploaded files, and the reasons of their access requests.
 ///
-/// The invitations include those of [`find_corrected`]. It also clears the attributes of their ended memberships.
+/// The invitations include those of [`find_corrected`]. It also clears the attributes of their ended memberships,
+/// and deletes their join links.
 pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
     let corrected = find_corrected(tx, user).await?;
     // A later pass cannot compare the names any more.
@@ -86,6 +87,10 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .exec(tx)
         .await?;
 
+    join_link::Entity::delete_many()
+        .filter(join_link::Column::CreatorId.eq(user))
+        .exec(&**tx)
+        .await?;
     removal::Entity::update_many()
         .col_expr(removal::Column::Attributes, Expr::value(""))
         .filter(removal::Column::SubjectId.eq(user))

@@ -35,7 +35,13 @@ pub(super) async fn write(
                 add(Kind::AccessReduced(application));
             }
             _ if !is_decision => {}
-            Effect::Created { .. } | Effect::Updated { .. } => add(Kind::MemberSet),
+            Effect::Created { .. } => add(Kind::MemberSet),
+            Effect::Updated { ref before, ref roles } => {
+                add(Kind::MemberSet);
+                for lost in before.iter().filter(|role| !roles.contains(role.id)) {
+                    add(Kind::RoleLost(&lost.key));
+                }
+            }
             Effect::Suspended => add(Kind::MemberExcluded),
             Effect::AccessWithdrawn(application) => add(Kind::AccessWithdrawn(application)),
             Effect::Begun | Effect::Resumed | Effect::AccessGranted { .. } => {}

@@ -82,7 +82,10 @@ pub(crate) async fn end(
             change.record(record.details(details)).await?;
         }
         Settlement::Expired => {
-            mail_queue::add_notices(change, Kind::Expiry, &[&ended]).await?;
+            // With a join link, strangers could otherwise cause any number of notices.
+            if ended.join_link_id.is_none() {
+                mail_queue::add_notices(change, Kind::Expiry, &[&ended]).await?;
+            }
             change.record_as_usher(AuditAction::InvitationsExpire, record).await?;
         }
     }

@@ -1,17 +1,19 @@
-//! Rate limits on invitations and direct additions: for each inviter, organisation and address.
+//! Rate limits on invitations, direct additions and join links: for each inviter, organisation and address.
 
-use std::time::Duration;
+use std::{net::IpAddr, time::Duration};
 
 use cache::RateLimit;
-use kernel::Uuid;
+use kernel::{EmailAddress, Uuid};
 use service::rate_limits::hashed;
 
 use crate::{
     Organisations,
-    entity::invitation,
+    entity::{invitation, join_link},
     error::Error,
     foundation::call::Call,
-    rate_limits::{ACCOUNT_LOOKUPS, LINK_RENEWALS},
+    rate_limits::{
+        ACCOUNT_LOOKUPS, JOINS_PER_LINK, JOINS_PER_NETWORK, JOINS_PER_RECIPIENT, LINK_RENEWALS,
+    },
 };
 
 /// The name of a rate limit, and the time until its period ends.
@@ -73,6 +75,53 @@ impl Organisations {
         let Some((limit, retry_after)) = exceeded else { return Ok(()) };
         self.replay_if_repeated(call).await?;
         Err(Error::TooManyInvitations { limit, retry_after })
+    }
+
+    /// Counts the creation of a join link like an invitation of its creator.
+    pub(crate) async fn count_join_link(&self, call: &Call) -> Result<(), Error> {
+        self.require_in_turn([("inviter", self.limits.inviter, call.subject.to_string())]).await
+    }
+
+    /// Counts an address that a visitor has typed into a join link.
+    ///
+    /// The creator and the organisation have their usual maximums, but in separate counters. So strangers cannot use
+    /// up the quota for personal invitations.
+    pub(crate) async fn count_join(
+        &self,
+        link: &join_link::Model,
+        ip: Option<IpAddr>,
+    ) -> Result<(), Error> {
+        let network = ip.map(|ip| kernel::client_network(ip).to_string()).unwrap_or_default();
+        self.require_in_turn([
+            ("network", JOINS_PER_NETWORK, format!("{}:{}", link.id, hashed(&network))),
+            ("link", JOINS_PER_LINK, link.id.to_string()),
+            ("inviter", self.limits.inviter, format!("join:{}", link.creator_id)),
+            ("organisation", self.limits.organisation, format!("join:{}", link.organisation_id)),
+        ])
+        .await
+    }
+
+    /// Counts an address apart from its daily emails, which strangers must not use up. Returns false above the limit.
+    pub(crate) async fn may_email_joiner(&self, root: Uuid, email: &EmailAddress) -> bool {
+        JOINS_PER_RECIPIENT
+            .check(&self.cache, format!("{root}:{}", hashed(email.as_str())))
+            .await
+            .is_ok()
+    }
+
+    /// Counts against limits, each with its name and subject. A call that one refuses does not count against the next.
+    async fn require_in_turn<const N: usize>(
+        &self,
+        limits: [(&'static str, RateLimit, String); N],
+    ) -> Result<(), Error> {
+        for (name, limit, subject) in limits {
+            if let Some((_, retry_after)) =
+                RateLimit::first_exceeded(&self.cache, [(limit, subject)]).await
+            {
+                return Err(Error::TooManyInvitations { limit: name, retry_after });
+            }
+        }
+        Ok(())
     }
 
     /// Counts a result of a dry run that tells the caller whether an address has an account. Returns false if the

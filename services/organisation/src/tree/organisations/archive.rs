@@ -10,6 +10,7 @@ use crate::{
     Organisations,
     domain::permission::Permission,
     entity::{
+        join_link,
         organisation::{self, Entity},
         root_deletion,
     },
@@ -24,7 +25,7 @@ use crate::{
 /// archived when one above it is restored. Event: one `organisation.organisation.archived.v1`, for the named
 /// organisation.
 ///
-/// If anything in it is protected, the permission is needed at the platform.
+/// Their join links end for good. If anything in it is protected, the permission is needed at the platform.
 pub(crate) async fn archive(
     service: &Organisations,
     call: &Call,
@@ -53,6 +54,7 @@ pub(crate) async fn archive(
         return Err(Error::ResourceProtected);
     }
     let outdated = writers::organisations::archive(&change, &found, change.now).await?;
+    join_link::revoke_below(&change, id, change.now).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_ARCHIVED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;

@@ -64,6 +64,7 @@ pub(crate) async fn get(
     organisation.root = depth == 1;
     organisation.may_list_api_credentials = service.api_credentials_per_root > 0
         && rights.allow_from(depth - 1, Permission::MembersRead);
+    organisation.allows_join_links = service.allows_join_links;
     organisation.may_set_platform_attributes =
         organisation.root && platform_attributes::may_write(&rights);
     organisation.may_reserve_roles = organisation.root && reservation::may_change(&rights);

@@ -1,21 +1,20 @@
 use api::organisation::v1 as proto;
 use db::migration::{Feature, is_blocked};
-use kernel::{Duration, Fields, MailDomain, Malformed, Uuid, parse_id};
+use kernel::{Duration, Fields, Malformed, Uuid, parse_id};
 use sea_orm::DbErr;
 
 use crate::{
     Organisations,
     domain::{
-        invitation_lifetime::parse_lifetime, invitation_policy::REQUIRABLE_FIELDS,
-        permission::Permission, role::RoleKey,
+        invitation_lifetime::parse_lifetime,
+        invitation_policy::{REQUIRABLE_FIELDS, read_domains},
+        permission::Permission,
+        role::RoleKey,
     },
     entity::{application, organisation::ExistingAccount, role},
     error::Error,
     foundation::call::Call,
 };
-
-/// Allowed email domains of one organisation. Every invitation below it reads them.
-const MAX_DOMAINS: usize = 50;
 
 /// The changes to an organisation's invitation policy in a request. A field is `None` if the request does not
 /// name it, or if it is malformed.
@@ -111,22 +110,6 @@ impl From<proto::ExistingAccountPolicy> for ExistingAccount {
             proto::ExistingAccountPolicy::Refuse => Self::Refuse,
         }
     }
-}
-
-fn read_domains(fields: &mut Fields, path: &str, texts: &[String]) -> Option<String> {
-    if texts.len() > MAX_DOMAINS {
-        fields.reject(path, Malformed("at most 50 email domains"));
-        return None;
-    }
-    let read = |(index, text): (usize, &String)| {
-        fields.read(format!("{path}[{index}]"), MailDomain::parse(text))
-    };
-    let domains: Vec<_> = texts.iter().enumerate().map(read).collect();
-    let mut domains: Vec<_> = domains.into_iter().collect::<Option<_>>()?;
-    domains.sort();
-    domains.dedup();
-    let texts: Vec<_> = domains.iter().map(MailDomain::as_str).collect();
-    Some(texts.join(" "))
 }
 
 /// Returns the key of the new default role as the database stores it. It is empty if the role is inherited.

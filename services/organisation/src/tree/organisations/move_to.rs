@@ -16,7 +16,7 @@ use crate::{
     Organisations,
     directory_groups::group_mappings::moved_subtree,
     entity::{
-        access_request, ancestor, application, application_access,
+        access_request, ancestor, application, application_access, join_link,
         organisation::{self, Column, PLATFORM},
         role, sign_in_policy,
     },
@@ -48,7 +48,7 @@ use crate::{
 ///
 /// Service accounts that are bound to an organisation that is no longer above lose their memberships. Under another
 /// root, the group mappings are disabled, so that the former tenant's directory grants nothing there.
-/// Only the new root's bookings count, but the roles in other limited applications stay stored.
+/// Only the new root's bookings count, but the roles in other limited applications stay stored. Join links end.
 ///
 /// Events: `organisation.organisation.moved.v1`, `organisation.application_access.withdrawn.v1` for each
 /// access, `organisation.access_request.withdrawn.v1` for each request, `organisation.membership.removed.v1` for
@@ -89,6 +89,7 @@ pub(crate) async fn move_to(
     let withdrawn = withdraw_access(&change, &plan).await?;
     let policy = sign_in_policy::at(&change, id).await?;
     rewrite_tree(&change, &plan).await?;
+    join_link::revoke_below(&change, id, change.now).await?;
     let new_policy = sign_in_policy::at(&change, id).await?;
     if new_policy.strictest(policy) != new_policy {
         call.require_strength(policy.strength())?;

@@ -72,6 +72,7 @@ fn value(it: &Invitation) -> Value {
         "gives_no_access": it.gives_no_access,
         "source_id": it.source_id,
         "inviter_id": it.inviter_id,
+        "join_link_id": it.join_link_id,
         "invitee_id": it.invitee_id,
         "issue": it.issue,
         "delivery_state": delivery_state(it),

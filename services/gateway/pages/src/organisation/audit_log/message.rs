@@ -50,6 +50,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | InvitationsRevoke | InvitationsTakeOver | InvitationsUpdate => kind == "invitation",
         InvitationImportsCreate | InvitationImportsDelete | InvitationImportsStart
         | InvitationImportsStop => kind == "invitation_import",
+        JoinLinksCreate | JoinLinksRevoke => kind == "join_link",
         InvitationsAccept | MembersCreate | MembersEnd | MembersProposeName | MembersRemove | MembersRestore
         | MembersRequestFactorReset | MembersRequestPhone | MembersResume | MembersSuspend
         | MembersUpdate => kind == "membership",
@@ -76,6 +77,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | AuditExport | AuditList | ChangesList | DirectoriesGetNotices | GroupMappingsGet | GroupMappingsList
         | GroupsFind | GroupsRemoveMember | InvitationImportsGet | InvitationImportsList | InvitationImportsListRows
         | InvitationsGet | InvitationsGetMail | InvitationsList | InvitationsListOwn | MembersCountManagers
+        | JoinLinksRead | JoinLinksUse
         | MembersGet | MembersGetMail | MembersList | MembersListOwn | MembersSignInPolicy | OrganisationsGet
         | OrganisationsGetPath | OrganisationsList | OrganisationsPreviewDeletion | OrganisationsPreviewMove
         | PermissionsBatchCheck | PermissionsCheck | PermissionsExplain | PermissionsListPermitted | PermissionsListSubject
@@ -127,6 +129,12 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", _, Some(MembershipEnded)) => "history-invitation-ended",
         ("invitation", _, Some(AccessWithdrawn)) => "history-invitation-access-withdrawn",
         ("invitation", _, Some(RoleLost)) => "history-invitation-role-lost",
+        ("invitation", _, Some(JoinLinkRevoked)) => "history-invitations-revoke",
+        ("invitation", InvitationsCreate, _)
+            if !detail(record, DetailKind::JoinLink).is_empty() =>
+        {
+            "history-join-links-use"
+        }
         ("invitation", _, Some(Joined)) => "history-invitation-joined",
         ("invitation", _, Some(AddressReplaced)) => "history-invitation-misdirected",
         ("invitation", _, _) if !has_reason && state == "accepted" => "history-needless",

@@ -120,6 +120,15 @@ impl TypedInvitation {
         if !self.ends.is_empty() && days::end_of(&self.ends).is_none() {
             errors.add("ends", translate("invitation-wrong-end"));
         }
+        for (field, sentence) in self.offer_errors().all() {
+            errors.add(field, sentence.to_owned());
+        }
+        errors
+    }
+
+    /// Checks that the roles are chosen.
+    pub fn offer_errors(&self) -> FormErrors {
+        let mut errors = FormErrors::default();
         if self.role.is_empty() {
             errors.add("role", translate("invite-choose-role"));
         }

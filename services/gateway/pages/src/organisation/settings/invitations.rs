@@ -370,19 +370,23 @@ fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut FormErro
     }
 }
 
-fn read_rules(form: &Form) -> InvitationPolicy {
+/// Reads the field `allowed_domains`.
+pub(in super::super) fn read_domains(form: &Form) -> Vec<String> {
     let domains = form.text("allowed_domains").split([',', ';']).flat_map(str::split_whitespace);
     // People copy domains from addresses.
     let domains = domains.map(|it| it.trim_start_matches('@').to_lowercase());
     let domains = domains.map(|it| MailDomain::parse(&it).map_or(it, |normal| normal.to_string()));
-    let domains: BTreeSet<_> = domains.collect();
+    Vec::from_iter(BTreeSet::from_iter(domains))
+}
+
+fn read_rules(form: &Form) -> InvitationPolicy {
     let existing = match form.text("existing_account") {
         "associate" => ExistingAccountPolicy::Associate,
         "refuse" => ExistingAccountPolicy::Refuse,
         _ => ExistingAccountPolicy::Unspecified,
     };
     InvitationPolicy {
-        allowed_domains: domains.into_iter().collect(),
+        allowed_domains: read_domains(form),
         approval_required: !form.text("approval_required").is_empty(),
         reply_to_inviter: !form.text("reply_to_inviter").is_empty(),
         default_role: form.text("default_role").to_owned(),

@@ -15,8 +15,8 @@ testkit::on_both_databases!(a_deletion_empties_each_table_of_only_its_own_tree);
 const DELETED: &str = "access_requests access_review_items access_review_omissions access_reviews
     application_access application_words applications bookings failed_callbacks
     group_mapping_changes group_mappings imported_memberships imported_roles invitation_import_rows invitation_imports
-    invitation_words invitations lapsed_memberships logos mail_queue mapped_applications membership_roles memberships
-    onboardings organisation_ancestors organisation_words organisations ownerless_roots removals roles";
+    invitation_words invitations join_links lapsed_memberships logos mail_queue mapped_applications membership_roles
+    memberships onboardings organisation_ancestors organisation_words organisations ownerless_roots removals roles";
 /// The audit log, the facts and the tombstones.
 const KEPT: &str =
     "audit_chain audit_facts audit_records facts feed_entries resource_keys root_deletions";
@@ -51,6 +51,8 @@ const ROWS: &str = "
         SELECT id, organisation_id, '', '', '', id, '', '', 0, 0, 0, 0, 0, 0, 0, created_at, created_at INVITATION;
     INSERT INTO invitation_import_rows (id, import_id, line, email, display_name, content, state, reason,
         wrong_column, message) SELECT id, id, 1, email, '', search_name, '', '', '', '' INVITATION;
+    INSERT INTO join_links
+        SELECT id, organisation_id, id, 'person', '', NULL, '', '', 1, created_at, created_at, NULL INVITATION;
     INSERT INTO lapsed_memberships SELECT id, organisation_id, false, '', created_at, '' INVITATION;
     INSERT INTO logos SELECT organisation_id, search_name INVITATION;
     UPDATE organisations SET logo_id = id WHERE id IN (SELECT organisation_id INVITATION);

@@ -37,6 +37,7 @@ impl World {
             super::billing::nobody_got_what_is_not_booked(step, before, after)?;
             self.adopters_chose_what_they_revived(step, before, after)?;
             self.no_secret_gave_too_much(step, after)?;
+            self.links.brought_nobody_back(step, before, after)?;
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
             self.no_stranger_was_affected(step, before, after)?;

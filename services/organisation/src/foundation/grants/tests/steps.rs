@@ -34,6 +34,9 @@ pub(super) enum Kind {
     Reissue,
     Renew,
     Accept,
+    CreateLink,
+    UseLink,
+    RevokeLink,
     Request,
     Approve,
     Review,
@@ -60,7 +63,7 @@ pub(super) enum Kind {
 }
 
 /// Each kind of step, and how often it is drawn.
-const WEIGHTS: [(Kind, usize); 36] = [
+const WEIGHTS: [(Kind, usize); 39] = [
     (Kind::Add, 8),
     (Kind::SetRoles, 7),
     (Kind::SetValidity, 6),
@@ -76,6 +79,9 @@ const WEIGHTS: [(Kind, usize); 36] = [
     (Kind::Reissue, 2),
     (Kind::Renew, 7),
     (Kind::Accept, 4),
+    (Kind::CreateLink, 2),
+    (Kind::UseLink, 4),
+    (Kind::RevokeLink, 1),
     (Kind::Request, 5),
     (Kind::Approve, 5),
     (Kind::Review, 5),
@@ -268,6 +274,13 @@ impl World {
                     .map(|(id, subject, at)| (now.roles[&id].owner_id, subject, at));
                 offered.chain(stored).collect()
             }
+            Kind::UseLink | Kind::RevokeLink => {
+                let mut people =
+                    Vec::from_iter(self.accounts.keys().copied().filter(|id| self.is_person(*id)));
+                people.sort_by_key(|id| &self.accounts[id].0);
+                let visitor = *self.dice.pick(&people);
+                self.links.organisations().map(|at| (Uuid::nil(), visitor, at)).collect()
+            }
             Kind::Remove if self.dice.roll(3) > 0 => Vec::new(),
             Kind::Remove | Kind::Rotate => {
                 vec![(Uuid::nil(), self.credential.0, self.credential.1)]
@@ -322,6 +335,9 @@ impl World {
                     .await
             }
             Kind::Edit | Kind::TakeOver => adoption::call(by, step).await,
+            Kind::CreateLink | Kind::UseLink | Kind::RevokeLink => {
+                self.call_link(by, step, now).await
+            }
             Kind::Rotate => credentials::rotate(by, &step.at.to_string(), step.subject).await,
             kind if kind.is_redefinition() => self.redefine(by, step, now).await,
             Kind::Reissue => reason(reissue(by, &step.id.to_string()).await),
@@ -570,7 +586,7 @@ impl Kind {
         self >= Self::Map
     }
 
-    fn is_redefinition(self) -> bool {
+    pub(super) fn is_redefinition(self) -> bool {
         matches!(self, Self::ChangeRole | Self::ReplaceRole | Self::SetDefault)
     }
 

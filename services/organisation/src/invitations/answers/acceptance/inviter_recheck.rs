@@ -7,7 +7,7 @@ use super::AcceptanceContext;
 use crate::{
     domain::{permission::Permission, rights::Rights},
     entity::{invitation::Model, membership},
-    foundation::grants::{Grantor, Holding},
+    foundation::grants::{Grantor, Holding, ResolvedOffer},
 };
 
 /// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
@@ -45,6 +45,17 @@ pub(crate) async fn is_orphan(
         membership::rights(connection, offer.inviter_id, offer.organisation_id, now).await?;
     let context = AcceptanceContext::read(connection, std::slice::from_ref(offer)).await?;
     Ok(context.authorise(offer, &rights, now).is_none())
+}
+
+/// Returns the roles and the application of each offer as they are now. `None` if one of its roles no longer exists.
+pub(crate) async fn resolve_all(
+    connection: &db::Connection,
+    offers: &[Model],
+) -> Result<Vec<Option<ResolvedOffer>>, DbErr> {
+    let context = AcceptanceContext::read(connection, offers).await?;
+    let resolve =
+        |offer: &Model| context.resolve(offer, context.chains.get(&offer.organisation_id)?);
+    Ok(offers.iter().map(resolve).collect())
 }
 
 /// Returns the inviter as the grantor of an offer. `rights` are the inviter's.

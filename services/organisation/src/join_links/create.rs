@@ -1,0 +1,114 @@
+use api::organisation::v1::{CreateJoinLinkRequest, CreateJoinLinkResponse, Invitation};
+use kernel::{AuditDetail, Duration, Fields, Malformed, parse_id};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+
+use super::{conditions::Conditions, view::build_protos};
+use crate::{
+    Organisations,
+    domain::{invitation_policy::read_domains, permission::Permission},
+    entity::{
+        join_link::{self, Column, Entity, Model},
+        organisation,
+    },
+    error::Error,
+    foundation::{audit::write::Record, call::Call},
+    invitations::{self, draft::read_link_lifetime, offer::Offer},
+    shared_rules::people,
+};
+
+/// Lifetime of a join link whose creator chooses none.
+const DEFAULT_JOIN_LINK_LIFETIME: Duration = Duration::days(7);
+const DEFAULT_USES: i32 = 50;
+/// Uses of one join link.
+const MAX_JOIN_LINK_USES: i32 = 500;
+/// Active join links of one organisation.
+const MAX_JOIN_LINKS: u64 = 100;
+
+/// Creates a link. Needs `invitations.create`, and the link must meet the [`Conditions`] of each use.
+pub(crate) async fn create(
+    service: &Organisations,
+    call: &Call,
+    request: CreateJoinLinkRequest,
+) -> Result<CreateJoinLinkResponse, Error> {
+    let CreateJoinLinkRequest {
+        organisation_id,
+        roles,
+        application_id,
+        application_roles,
+        allowed_domains,
+        max_uses,
+        life,
+    } = request;
+    let mut fields = Fields::default();
+    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let requested = Invitation { roles, application_id, application_roles, ..Default::default() };
+    let mut offer = Offer::default();
+    for field in ["roles", "application_id", "application_roles"] {
+        offer.read_field(field, &requested, service.clock.now(), &mut fields, "");
+    }
+    offer.check(&mut fields, "");
+    let allowed_domains = read_domains(&mut fields, "allowed_domains", &allowed_domains);
+    let max_uses = fields.read("max_uses", parse_uses(max_uses));
+    let life = fields.read("life", life.map_or(Ok(DEFAULT_JOIN_LINK_LIFETIME), read_link_lifetime));
+    let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
+    let rights = service.rights(call, service.database.read(), organisation).await?;
+    rights.require(Permission::InvitationsCreate)?;
+    organisation::require_not_platform(organisation)?;
+    service.count_join_link(call).await?;
+
+    let change = service.begin(call).await?;
+    // An archiving or a move either finds the link and ends it, or comes before the check of the rights below.
+    organisation::lock_trees_shared(&change, &[organisation]).await?;
+    // Two creations at the same time must not exceed the limit.
+    organisation::lock_organisation(&change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
+    let conditions = Conditions::read(service, &change, organisation).await?;
+    offer.require(
+        conditions.policy.required_fields().filter(|field| *field == "role"),
+        &mut fields,
+        "",
+    );
+    let resolved = offer.resolve(&change, organisation, &mut fields, "").await?;
+    let (Some(allowed_domains), Some(max_uses), Some(life), []) =
+        (allowed_domains, max_uses, life, fields.violations())
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let link = Model {
+        id: service.clock.new_id(),
+        organisation_id: organisation,
+        creator_id: call.subject,
+        creator_kind: call.grantor_kind().into(),
+        roles: resolved.roles.to_string(),
+        application_id: offer.application,
+        application_roles: offer.named_access(&resolved).to_string(),
+        allowed_domains,
+        max_uses,
+        created_at: change.now,
+        expires_at: change.now + life,
+        revoked_at: None,
+    };
+    conditions.require(&link, &resolved, &rights)?;
+    let active = join_link::active(change.now).filter(Column::OrganisationId.eq(organisation));
+    if active.count(change.connection()).await? >= MAX_JOIN_LINKS {
+        return Err(Error::TooManyJoinLinks);
+    }
+    Entity::insert(link.clone().into_active_model())
+        .exec_without_returning(change.connection())
+        .await?;
+    // The link's page and its emails name the creator, who may be unknown here so far.
+    people::remember_caller(&change, call).await?;
+    let record =
+        invitations::with_offer(Record::of("join_link", link.id, organisation), &link.offer());
+    change.record(record.details(link.application_id.map(AuditDetail::Application))).await?;
+    let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
+    change.commit(CreateJoinLinkResponse { join_link }).await
+}
+
+fn parse_uses(max_uses: i32) -> Result<i32, Malformed> {
+    match max_uses {
+        0 => Ok(DEFAULT_USES),
+        1..=MAX_JOIN_LINK_USES => Ok(max_uses),
+        _ => Err(Malformed("1 to 500")),
+    }
+}

@@ -1,0 +1,53 @@
+use api::organisation::v1::{RevokeJoinLinkRequest, RevokeJoinLinkResponse};
+use kernel::{AuditReason, Fields, parse_id};
+use sea_orm::{QueryOrder as _, entity::prelude::*};
+
+use super::{find_visible_to, view::build_protos};
+use crate::{
+    Organisations,
+    domain::permission::Permission::InvitationsRevoke,
+    entity::{
+        invitation::{self, State},
+        join_link,
+    },
+    error::Error,
+    foundation::{audit::write::Record, call::Call},
+    invitations::inviters_own,
+    shared_rules::consequences::settlement,
+};
+
+/// Ends a link, and on request its pending invitations. That also works for a link that has ended already.
+///
+/// Needs `invitations.revoke` at its organisation, unless it is the caller's own.
+/// Event for each invitation: `organisation.invitation.settled.v1`.
+pub(crate) async fn revoke(
+    service: &Organisations,
+    call: &Call,
+    request: RevokeJoinLinkRequest,
+) -> Result<RevokeJoinLinkResponse, Error> {
+    let RevokeJoinLinkRequest { id, revoke_invitations, request_id: _ } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+
+    let change = service.begin(call).await?;
+    let (mut link, rights) = find_visible_to(service, &change, id, call).await?;
+    inviters_own::or_require(call, &rights, link.creator_id, InvitationsRevoke)?;
+    // The update waits for a use that has locked the link, so the query below finds its invitation.
+    if join_link::revoke(&change, join_link::Column::Id.eq(id), change.now).await? {
+        link.revoked_at = Some(change.now);
+        change.record(Record::of("join_link", id, link.organisation_id)).await?;
+    }
+    if revoke_invitations {
+        let pending = invitation::Entity::find()
+            .filter(invitation::Column::JoinLinkId.eq(id))
+            .filter(invitation::Column::State.eq(State::Pending))
+            .order_by_asc(invitation::Column::Id);
+        let mut pending = pending.all(change.connection()).await?;
+        // Somebody else may have become the inviter of one.
+        pending.retain(|offer| {
+            inviters_own::or_require(call, &rights, offer.inviter_id, InvitationsRevoke).is_ok()
+        });
+        settlement::revoke_each(&change, pending, AuditReason::JoinLinkRevoked).await?;
+    }
+    let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
+    change.commit(RevokeJoinLinkResponse { join_link }).await
+}

@@ -1,0 +1,119 @@
+//! A link brings no account back.
+
+use api::organisation::v1::*;
+use kernel::{Duration, Uuid};
+use sea_orm::EntityTrait as _;
+use testkit::TestInfra;
+
+use super::Scene;
+use crate::{
+    applications::tests::{add_role, grant},
+    entity::fact,
+    invitations::tests::{accept, invite, invite_with, membership_of},
+    testing::{Account, reason},
+};
+
+testkit::on_both_databases!(
+    a_removed_or_suspended_account_needs_a_personal_invitation,
+    an_expired_membership_does_not_return,
+    a_lost_role_does_not_return,
+);
+
+impl Scene {
+    async fn remove(&self, who: &Account, organisation: &str) {
+        let request = RemoveMembershipRequest {
+            organisation_id: organisation.to_owned(),
+            user_id: who.id.to_string(),
+            ..Default::default()
+        };
+        self.owner.memberships().remove_membership(request).await.unwrap();
+    }
+}
+
+async fn a_removed_or_suspended_account_needs_a_personal_invitation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    let removed = scene.join(&scene.link().await, "removed@school.example").await;
+    scene.remove(&removed, school).await;
+    let above = fixture.member("above@school.example", root, &["user"]).await;
+    scene.remove(&above, root).await;
+    let suspended = fixture.member("suspended@school.example", root, &["user"]).await;
+    let request = SuspendMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: suspended.id.to_string(),
+        ..Default::default()
+    };
+    owner.memberships().suspend_membership(request).await.unwrap();
+    let other_school = fixture.organisation(owner, "other", root).await;
+    let beside = fixture.member("beside@school.example", &other_school, &["user"]).await;
+    scene.remove(&beside, &other_school).await;
+
+    // The link is newer than all these decisions.
+    let link = scene.link().await;
+    for person in [&removed, &above, &suspended] {
+        scene.is_ignored(&link, &person.email).await;
+    }
+    scene.join(&link, &beside.email).await;
+
+    // The personal invitation gives no access to the application, and the link does not add it.
+    let personal = invite(owner, school, &removed.email, &["pupil"]).await.unwrap();
+    accept(&removed, &personal.id).await.unwrap();
+    scene.is_ignored(&link, &removed.email).await;
+}
+
+async fn an_expired_membership_does_not_return(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let link = scene.link().await;
+    let guest = scene.fixture.person("guest@school.example");
+    let end = Some(api::timestamp(scene.fixture.now() + Duration::hours(1)));
+    let for_an_hour = |offer: &mut Invitation| offer.membership_expires_at = end;
+    let personal =
+        invite_with(&scene.owner, &scene.school, &guest.email, for_an_hour).await.unwrap();
+    accept(&guest, &personal.id).await.unwrap();
+    let early = scene.invited(&link, &guest.email).await;
+
+    scene.pass(Duration::hours(2)).await;
+    let guest = scene.fixture.renew(&guest);
+    assert_eq!(reason(accept(&guest, &early.id).await), "INVITATION_SUPERSEDED");
+    scene.fixture.sweep_memberships().await;
+    assert_eq!(reason(accept(&guest, &early.id).await), "INVITATION_SUPERSEDED");
+    assert_eq!(membership_of(&scene.fixture, &guest, &scene.school).await, None);
+}
+
+async fn a_lost_role_does_not_return(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, application, .. } = &scene;
+    let first = scene.link().await;
+    let demoted = scene.join(&first, "demoted@school.example").await;
+    scene.set_roles(&demoted, school, &["user"]).await;
+    let above = fixture.member("above@school.example", root, &["pupil"]).await;
+    scene.set_roles(&above, root, &["user"]).await;
+    let withdrawn = scene.join(&first, "withdrawn@school.example").await;
+    let request = WithdrawApplicationAccessRequest {
+        application_id: application.clone(),
+        organisation_id: school.clone(),
+        user_id: withdrawn.id.to_string(),
+        ..Default::default()
+    };
+    owner.applications().withdraw_application_access(request).await.unwrap();
+    let reduced = fixture.member("reduced@school.example", root, &["user"]).await;
+    add_role(fixture, application, "guest", true).await;
+    for role in ["user", "guest"] {
+        let request = grant(application, root, &reduced, &[role]);
+        owner.applications().grant_application_access(request).await.unwrap();
+    }
+    let promoted = fixture.member("promoted@school.example", school, &["user"]).await;
+    scene.set_roles(&promoted, school, &["teacher"]).await;
+
+    let link = scene.link().await;
+    for person in [&demoted, &above, &withdrawn, &reduced] {
+        scene.is_ignored(&link, &person.email).await;
+    }
+    scene.join(&link, &promoted.email).await;
+
+    // Earlier releases have only the audit record of a lost role. This one keeps a fact when that is pruned.
+    let key = (demoted.id, school.parse::<Uuid>().unwrap(), "role_lost:pupil".to_owned());
+    let deleted = fact::Entity::delete_by_id(key).exec(fixture.service.database.write()).await;
+    assert_eq!(deleted.unwrap().rows_affected, 1);
+    scene.is_ignored(&link, &demoted.email).await;
+}

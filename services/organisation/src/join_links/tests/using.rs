@@ -1,0 +1,197 @@
+//! What a visitor gets, and the limits on that.
+
+use std::sync::Arc;
+
+use api::organisation::v1::*;
+use futures::future::join_all;
+use kernel::Duration;
+use sea_orm::EntityTrait as _;
+use testkit::TestInfra;
+
+use super::{Scene, create, token, use_link};
+use crate::{
+    entity::invitation,
+    invitations::tests::{
+        accept, decline, invite, membership_of, policy, refuse_accounts, renew, revoke,
+    },
+    testing::{metadata, reason},
+};
+
+testkit::on_both_databases!(
+    a_visitor_gets_an_ordinary_invitation_in_the_creators_name,
+    members_and_refused_people_get_the_same_answer,
+    an_unanswered_invitation_frees_its_use_and_gets_no_further_email,
+    visitors_at_the_same_time_do_not_exceed_the_uses,
+    somebody_else_approves_even_after_the_policy_has_changed,
+);
+
+async fn a_visitor_gets_an_ordinary_invitation_in_the_creators_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, teacher, school, .. } = &scene;
+    let link = scene.link().await;
+    let inspect = async |link_token| {
+        owner.join_links().inspect_join_link(InspectJoinLinkRequest { link_token }).await
+    };
+    let page = inspect(token(&link)).await.unwrap().into_inner();
+    assert_eq!(page.organisation_display_name, "school");
+    assert_eq!(page.allowed_domains, ["school.example"]);
+    let of_invitations = kernel::Sealed { id: link.id.parse().unwrap(), generation: 1 };
+    assert_eq!(
+        reason(inspect(fixture.service.link_key.seal(of_invitations)).await),
+        "LINK_INVALID"
+    );
+    assert_eq!(reason(use_link(owner, &link, "ada@school.example", "").await), "SCOPE_MISSING");
+
+    let ada = fixture.person("ada@school.example");
+    let invited = scene.invited(&link, &ada.email).await;
+    assert_eq!([&invited.inviter_id, &invited.join_link_id], [&teacher.id.to_string(), &link.id]);
+    assert_eq!(invited.application_id, scene.application);
+    assert_eq!(fixture.history("invitations.create", &invited.id).await, 1);
+    assert_eq!(membership_of(fixture, &ada, school).await, None);
+    accept(&ada, &invited.id).await.unwrap();
+    assert_eq!(membership_of(fixture, &ada, school).await.unwrap().1, ["pupil"]);
+
+    for email in ["eve@elsewhere.example", "eve@sub.school.example"] {
+        assert_eq!(scene.enter(&link, email).await, "DOMAIN_NOT_ALLOWED");
+    }
+    scene.invited(&link, "bob@school.example").await;
+    let JoinLink { accepted_count, pending_count, .. } = scene.get(&link).await;
+    assert_eq!([accepted_count, pending_count], [1, 1]);
+}
+
+async fn members_and_refused_people_get_the_same_answer(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, teacher, root, school, .. } = &scene;
+    let link = scene.link().await;
+    let member = scene.join(&scene.link().await, "member@school.example").await;
+    scene.is_ignored(&link, &member.email).await;
+    scene.is_ignored(&link, &teacher.email).await;
+
+    let personal = invite(owner, school, "invited@school.example", &["admin"]).await.unwrap();
+    assert_eq!(scene.invited(&link, &personal.email).await.id, personal.id);
+
+    let revoked = scene.invited(&link, "revoked@school.example").await;
+    revoke(teacher, &revoked.id).await.unwrap();
+    scene.is_ignored(&link, &revoked.email).await;
+    let declined = scene.invited(&link, "declined@school.example").await;
+    decline(&fixture.person(&declined.email), &declined.id).await.unwrap();
+    scene.is_ignored(&link, &declined.email).await;
+
+    policy(fixture, root, refuse_accounts).await;
+    scene.is_ignored(&link, &fixture.person("known@school.example").email).await;
+}
+
+async fn an_unanswered_invitation_frees_its_use_and_gets_no_further_email(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let events = scene.fixture.listen();
+    let link = create(&scene.teacher, CreateJoinLinkRequest { max_uses: 1, ..scene.request() })
+        .await
+        .unwrap();
+    let typo = scene.invited(&link, "adda@school.example").await;
+    assert_eq!(typo.expires_at, Some(api::timestamp(scene.fixture.now() + Duration::days(1))));
+    assert_eq!(scene.enter(&link, "ada@school.example").await, "JOIN_LINK_FULL");
+
+    let expires_at = Some(api::timestamp(scene.fixture.now() + Duration::days(3)));
+    let longer = Invitation { expires_at, ..typo.clone() };
+    crate::invitations::tests::update(&scene.owner, longer, &["expires_at"]).await.unwrap();
+    let row = invitation::Entity::find_by_id(typo.id.parse::<kernel::Uuid>().unwrap());
+    assert_eq!(
+        row.one(scene.fixture.service.database.read()).await.unwrap().unwrap().remind_at,
+        None
+    );
+
+    scene.pass(Duration::days(3)).await;
+    let ada = scene.invited(&link, "ada@school.example").await;
+    assert_eq!(reason(renew(&scene.fixture, &typo).await), "JOIN_LINK_FULL");
+    scene.pass(Duration::days(1)).await;
+    renew(&scene.fixture, &ada).await.unwrap();
+    let renewed = scene.pending(&ada.email).await.unwrap();
+    assert_eq!(renewed.expires_at, Some(api::timestamp(scene.fixture.now() + Duration::days(1))));
+    scene.fixture.wait_for_relay().await;
+    assert_eq!(events.messages(api::events::INVITATION_EXPIRED).len(), 0);
+}
+
+async fn visitors_at_the_same_time_do_not_exceed_the_uses(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let link = create(&scene.teacher, CreateJoinLinkRequest { max_uses: 3, ..scene.request() })
+        .await
+        .unwrap();
+    let emails = Vec::from_iter((0..8).map(|number| format!("pupil{number}@school.example")));
+    let mut answers = join_all(emails.iter().map(|email| scene.enter(&link, email))).await;
+    answers.sort();
+    assert_eq!(answers, [["JOIN_LINK_FULL"; 5].as_slice(), &["OK"; 3]].concat());
+    assert_eq!(scene.get(&link).await.pending_count, 3);
+}
+
+async fn somebody_else_approves_even_after_the_policy_has_changed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    // With this role, an invitee of the only approver would count as the first approver.
+    let request = CreateRoleRequest {
+        organisation_id: root.clone(),
+        key: "user".to_owned(),
+        display_name: "Member".to_owned(),
+        permissions: vec!["organisations.read".to_owned(), "requests.decide".to_owned()],
+        ..Default::default()
+    };
+    owner.roles().create_role(request).await.unwrap();
+    policy(fixture, school, |row| row.approval_required = true).await;
+    let request =
+        CreateJoinLinkRequest { allowed_domains: Vec::new(), roles: Vec::new(), ..scene.request() };
+    let link = create(owner, request).await.unwrap();
+    let eve = fixture.person("eve@elsewhere.example");
+    let invited = scene.invited(&link, &eve.email).await;
+
+    policy(fixture, school, |row| row.approval_required = false).await;
+    assert_eq!(scene.enter(&link, "bob@elsewhere.example").await, "JOIN_LINK_PAUSED");
+    assert!(scene.pending(&eve.email).await.unwrap().approval_required);
+    let id = accept(&eve, &invited.id).await.unwrap().access_request_id;
+    assert_eq!(membership_of(fixture, &eve, school).await, None);
+    let approval = ApproveAccessRequestRequest { id, ..Default::default() };
+    assert_eq!(
+        reason(owner.access_requests().approve_access_request(approval.clone()).await),
+        "OWN_REQUEST"
+    );
+    let admin = fixture.member("admin@school.example", school, &["admin"]).await;
+    admin.access_requests().approve_access_request(approval).await.unwrap();
+    assert_eq!(membership_of(fixture, &eve, school).await.unwrap().1, ["user"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn strangers_use_up_no_quota_and_a_class_gets_through() {
+    let mut test_infra = TestInfra::sqlite().await;
+    let settings = Arc::make_mut(&mut test_infra.infra.settings);
+    settings.invitations_per_inviter_hour = 110;
+    settings.mails_per_recipient_day = 1;
+    let scene = Scene::set(test_infra).await;
+    let Scene { teacher, gateway, school, .. } = &scene;
+    let link = scene.link().await;
+    for number in 0..30 {
+        scene.invited(&link, &format!("pupil{number}@school.example")).await;
+    }
+
+    // One IPv6 network floods one address.
+    let flood = async |ip: String| use_link(gateway, &link, "victim@school.example", &ip).await;
+    for number in 0..80 {
+        flood(format!("2001:db8::{number}")).await.unwrap();
+    }
+    for number in 80..100 {
+        assert_eq!(
+            metadata(flood(format!("2001:db8::{number}")).await, "limit").unwrap(),
+            "inviter"
+        );
+    }
+    assert_eq!(metadata(flood("2001:db8::ffff".to_owned()).await, "limit").unwrap(), "network");
+    revoke(teacher, &scene.pending("victim@school.example").await.unwrap().id).await.unwrap();
+    invite(teacher, school, "victim@school.example", &["pupil"]).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn many_links_send_one_address_three_emails_a_day() {
+    let scene = Scene::set(TestInfra::sqlite().await).await;
+    for _ in 0..3 {
+        let invited = scene.invited(&scene.link().await, "victim@school.example").await;
+        revoke(&scene.teacher, &invited.id).await.unwrap();
+    }
+    scene.is_ignored(&scene.link().await, "victim@school.example").await;
+}

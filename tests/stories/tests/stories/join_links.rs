@@ -1,0 +1,64 @@
+//! Join links over REST, from the command line, and on their page.
+
+use serde_json::json;
+use stories::{Platform, Process};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let school = owner.create_organisation("Oakwood", None).await;
+    platform.member(&owner, &school, "member@pupils.example", "user").await;
+    let links = format!("/api/organisations/{school}/join-links");
+    assert_eq!(owner.post(&links, &json!({})).await.reason(), "JOIN_LINK_UNRESTRICTED");
+    let wish = json!({ "allowed_domains": ["pupils.example"], "max_uses": 2 });
+    let link = owner.post(&links, &wish).await.expect(201);
+    let id = link["id"].as_str().expect("an id");
+    let url = link["url"].as_str().expect("a URL");
+
+    let visitor = platform.anonymous();
+    let enter = async |email: &str| {
+        let (status, page) = visitor.submit(url, &[("email", email)]).await;
+        (status, page.replace(email, "ADDRESS"))
+    };
+    let answer = enter("ada@pupils.example").await;
+    assert!(answer.0 == 200 && answer.1.contains("an invitation is on its way"), "{answer:?}");
+    assert_eq!(enter("member@pupils.example").await, answer);
+    assert_eq!(enter("ada@pupils.example").await, answer);
+    assert_eq!(enter("ada").await.0, 422);
+    assert_eq!(enter("bob@pupils.example").await, answer);
+    let (status, page) = enter("eve@pupils.example").await;
+    assert!(status == 403 && page.contains("no places left"), "{page}");
+    assert_eq!(visitor.submit(&url[..url.len() - 1], &[]).await.0, 404);
+
+    let pending =
+        format!("/api/organisation-invitations?organisation_id={school}&status=pending&view=full");
+    assert_eq!(owner.get(&pending).await.expect(200)["invitations"][0]["join_link_id"], id);
+    assert_eq!(
+        owner.get(&format!("/api/join-links/{id}")).await.expect(200)["obstacle"],
+        "JOIN_LINK_FULL"
+    );
+
+    let [identity, organisation] = platform.identity_and_organisation_urls();
+    let run = async |command: &str| {
+        let line = format!("join-links {command} --identity {identity} --server {organisation}");
+        let ended =
+            Process::run(&Vec::from_iter(line.split(' ')), &[("USHER_TOKEN", owner.token())], "")
+                .await;
+        assert!(ended.status.success(), "{ended:?}");
+        String::from_utf8_lossy(&ended.stdout).into_owned()
+    };
+    let created =
+        run("create --organisation Oakwood --domain staff.example --life 2h --max-uses 9").await;
+    assert!(created.contains("0 of 9") && created.contains("/join/"), "{created}");
+    assert!(run("list --organisation Oakwood").await.contains(url));
+    assert!(run(&format!("revoke {id} --revoke-invitations")).await.contains("revoked"));
+    assert_eq!(owner.get(&pending).await.expect(200)["invitations"], json!([]));
+
+    let listed = owner.get(&links).await.expect(200);
+    let newest = listed["join_links"][0]["id"].as_str().expect("an id");
+    let revoked = owner
+        .post(&format!("/api/join-links/{newest}/revoke?revoke_invitations=true"), &json!({}))
+        .await;
+    assert_eq!(revoked.expect(200)["state"], "revoked");
+}
