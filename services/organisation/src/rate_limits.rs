@@ -22,12 +22,6 @@ pub(crate) const LINK_RENEWALS: RateLimit =
 /// Addresses that one network types into one join link. A whole class can share a network.
 pub(crate) const JOINS_PER_NETWORK: RateLimit =
     RateLimit::new("join-links:network", 100, Duration::from_mins(10), CountLocally);
-/// Addresses that all networks together type into one join link.
-pub(crate) const JOINS_PER_LINK: RateLimit =
-    RateLimit::new("join-links:link", 2_000, RateLimit::DAY, CountLocally);
-/// Times that one address is typed into the join links of one root.
-pub(crate) const JOINS_PER_RECIPIENT: RateLimit =
-    RateLimit::new("join-links:recipient", 3, RateLimit::DAY, CountLocally);
 /// Names that one caller proposes for members.
 pub(crate) const NAME_PROPOSALS_PER_CALLER: RateLimit =
     RateLimit::new("names:caller", 100, RateLimit::DAY, CountLocally);
@@ -55,6 +49,12 @@ pub(crate) const STREAMS: RateLimit =
 /// Test webhooks that one caller sends.
 pub(crate) const TEST_WEBHOOKS: RateLimit =
     RateLimit::new("test-webhooks", 10, RateLimit::MINUTE, CountLocally);
+
+/// Returns the limit on the addresses that are typed into one join link. It leaves room for typos and repetitions.
+pub(crate) fn joins_per_link(max_uses: i32) -> RateLimit {
+    let maximum = 100 + 4 * u64::from(max_uses.unsigned_abs());
+    RateLimit::new("join-links:link", maximum, RateLimit::DAY, CountLocally)
+}
 
 /// The configured limits on invitations, reissues and direct additions.
 #[derive(Clone, Copy, Debug)]

@@ -116,6 +116,7 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
             "offered_application_display_name",
             "invitation_id",
             "invited_by_display_name",
+            "join_link_id",
             "decided_by_id",
             "decided_by_display_name",
             "decision_reason",

@@ -42,6 +42,11 @@ pub(crate) fn routes() -> Router<Gateway> {
     Router::new().route("/access-requests/{id}", get_post(show, decide))
 }
 
+/// Returns the message before the inviter's name. Nobody has chosen a person who came by a join link.
+pub(crate) fn inviter_label(request: &AccessRequest) -> &'static str {
+    if request.join_link_id.is_empty() { "invited-by" } else { "invited-by-link" }
+}
+
 #[derive(Template)]
 #[template(path = "access_request.html")]
 struct Page {

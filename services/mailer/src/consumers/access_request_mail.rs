@@ -146,9 +146,12 @@ fn template_variables(
     if let Received | Asked | Reminded | Decided | Settled = kind {
         variables.push(("proposed_by", request.proposed_by_display_name.clone()));
     }
-    if let Received | Asked | Reminded | Decided = kind
-        && !request.invited_by_display_name.is_empty()
-    {
+    // An approver must not read that a colleague has chosen the visitor of a join link.
+    let names_inviter = match kind {
+        Asked | Reminded => request.join_link_id.is_empty(),
+        _ => matches!(kind, Received | Decided),
+    };
+    if names_inviter && !request.invited_by_display_name.is_empty() {
         variables.push(("invited_by", request.invited_by_display_name.clone()));
     }
     if kind == Decided && !mail.application_link.is_empty() {
@@ -320,6 +323,21 @@ mod tests {
         let outcomes: Vec<_> =
             filled[2..].iter().map(|mail| mail.variables["outcome"].as_str()).collect();
         assert_eq!(outcomes, ["approved", "withdrawn", "expired"]);
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_approver_reads_no_inviter_for_the_visitor_of_a_join_link() {
+        let fixture = TestService::set(World::default()).await;
+        for link in ["", "j1"] {
+            let mut request = fixture.world().request.access_request.take().unwrap();
+            request.invited_by_display_name = "Alan".to_owned();
+            request.join_link_id = link.to_owned();
+            fixture.world().request.access_request = Some(request);
+            fixture.consume(fixture.request(Asked)).await.unwrap();
+        }
+        let filled = fixture.world().filled.clone();
+        assert_eq!(filled[0].variables["invited_by"], "Alan");
+        assert!(!filled[1].variables.contains_key("invited_by"));
     }
 
     #[tokio::test(flavor = "multi_thread")]

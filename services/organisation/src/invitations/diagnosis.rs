@@ -63,6 +63,9 @@ pub(super) fn of_obstacle(error: &Error) -> Reason {
         Some(ErrorReason::OrganisationSuspended) => Reason::OrganisationSuspended,
         Some(ErrorReason::DomainNotAllowed) => Reason::DomainNotAllowed,
         Some(ErrorReason::MembershipSuspended) => Reason::MembershipSuspended,
+        Some(ErrorReason::JoinLinkFull | ErrorReason::JoinLinkRoleAdministrative) => {
+            Reason::JoinLinkUnusable
+        }
         _ if matches!(error, Error::ApplicationUnavailable) => Reason::ApplicationUnavailable,
         _ => Reason::InviterLostRights,
     }

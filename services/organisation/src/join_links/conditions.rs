@@ -119,7 +119,7 @@ impl Conditions {
         let offers =
             resolve_all(connection, &Vec::from_iter(links.iter().map(Model::offer))).await?;
         let ids = Vec::from_iter(links.iter().map(|link| link.id));
-        let mut uses = join_link::count_uses(connection, &ids).await?;
+        let mut uses = join_link::count_uses(connection, &ids, &[]).await?;
         let mut creators =
             Vec::from_iter(links.iter().map(|link| (link.creator_id, link.organisation_id)));
         creators.sort_unstable();

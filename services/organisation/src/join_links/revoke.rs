@@ -5,15 +5,16 @@ use sea_orm::{QueryOrder as _, entity::prelude::*};
 use super::{find_visible_to, view::build_protos};
 use crate::{
     Organisations,
-    domain::permission::Permission::InvitationsRevoke,
+    domain::{permission::Permission::InvitationsRevoke, rights::Rights},
     entity::{
+        access_request,
         invitation::{self, State},
         join_link,
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call},
+    foundation::{audit::write::Record, call::Call, change::Change},
     invitations::inviters_own,
-    shared_rules::consequences::settlement,
+    shared_rules::consequences::{requests, settlement},
 };
 
 /// Ends a link, and on request its pending invitations. That also works for a link that has ended already.
@@ -37,17 +38,31 @@ pub(crate) async fn revoke(
         change.record(Record::of("join_link", id, link.organisation_id)).await?;
     }
     if revoke_invitations {
-        let pending = invitation::Entity::find()
-            .filter(invitation::Column::JoinLinkId.eq(id))
-            .filter(invitation::Column::State.eq(State::Pending))
-            .order_by_asc(invitation::Column::Id);
-        let mut pending = pending.all(change.connection()).await?;
-        // Somebody else may have become the inviter of one.
-        pending.retain(|offer| {
-            inviters_own::or_require(call, &rights, offer.inviter_id, InvitationsRevoke).is_ok()
-        });
-        settlement::revoke_each(&change, pending, AuditReason::JoinLinkRevoked).await?;
+        end_invitations(&change, call, &rights, id).await?;
     }
     let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
     change.commit(RevokeJoinLinkResponse { join_link }).await
+}
+
+/// Revokes the pending invitations of a link, and withdraws the access requests of the accepted ones.
+async fn end_invitations(
+    change: &Change<'_>,
+    call: &Call,
+    rights: &Rights,
+    link: Uuid,
+) -> Result<(), DbErr> {
+    let all = invitation::Entity::find()
+        .filter(invitation::Column::JoinLinkId.eq(link))
+        .filter(invitation::Column::State.is_in([State::Pending, State::Accepted]))
+        .order_by_asc(invitation::Column::Id);
+    let mut offers = all.all(change.connection()).await?;
+    // Somebody else may have become the inviter of one.
+    offers.retain(|offer| {
+        inviters_own::or_require(call, rights, offer.inviter_id, InvitationsRevoke).is_ok()
+    });
+    let approvals = offers.iter().filter_map(|offer| offer.access_request_id);
+    let approvals = access_request::Column::Id.is_in(approvals);
+    offers.retain(|offer| offer.state == State::Pending);
+    settlement::revoke_each(change, offers, AuditReason::JoinLinkRevoked).await?;
+    requests::withdraw(change, approvals, AuditReason::JoinLinkRevoked).await
 }

@@ -9,6 +9,7 @@ use super::conditions::WorkingLink;
 use crate::{
     Organisations,
     entity::{
+        ancestor,
         invitation::{self, State},
         join_link,
     },
@@ -21,6 +22,10 @@ use crate::{
     shared_rules::offers::{self, join_links},
 };
 
+/// Invitations that the join links of one root send to one address within a day.
+const MAX_JOIN_EMAILS_OF_ROOT: u64 = 10;
+/// Invitations that all join links together send to one address within a day.
+const MAX_JOIN_EMAILS: u64 = 30;
 /// Internal: time before which no address gets its answer, so that the time does not tell who was invited.
 const MIN_ANSWER_TIME: Duration = Duration::from_millis(if cfg!(test) { 0 } else { 300 });
 
@@ -52,10 +57,8 @@ pub(crate) async fn use_link(
     service.count_join(&link, ip).await?;
 
     let answer_at = Instant::now() + MIN_ANSWER_TIME;
-    let outcome = match service.may_email_joiner(conditions.policy.root(), &email).await {
-        true => invite(service, &link, &email, locale, domains.is_none()).await,
-        false => Ok(()),
-    };
+    let root = conditions.policy.root();
+    let outcome = invite(service, &link, root, &email, locale, domains.is_none()).await;
     sleep_until(answer_at).await;
     match outcome {
         Ok(())
@@ -63,6 +66,7 @@ pub(crate) async fn use_link(
             Error::AlreadyMember { .. }
             | Error::InvitationPending(_)
             | Error::AccountExists
+            | Error::InvitationSuperseded
             // The creator has typed their own address, and may not grant themselves the offer.
             | Error::Denied(_),
         ) => Ok(UseJoinLinkResponse {}),
@@ -74,6 +78,7 @@ pub(crate) async fn use_link(
 async fn invite(
     service: &Organisations,
     link: &join_link::Model,
+    root: Uuid,
     email: &EmailAddress,
     locale: Locale,
     needs_approval: bool,
@@ -103,11 +108,10 @@ async fn invite(
     let invitee_id = parse_id(&account.id).map_err(|error| Error::Internal(error.to_string()))?;
 
     let change = service.begin(&creator).await?;
-    join_links::lock_active(&change, link.id, true).await?;
-    let offer = invitation::Model { invitee_id, ..link.offer() };
-    if has_had_turn(&change, link, email).await?
-        || join_links::would_bring_back(&change, &offer).await?
-    {
+    join_links::lock(&change, Some(link.id)).await?;
+    let offer = invitation::Model { invitee_id, join_link_id: Some(link.id), ..link.offer() };
+    join_links::require_to_send(service, &change, &offer).await?;
+    if has_had_turn(&change, link, email).await? || has_had_enough(&change, root, email).await? {
         return Ok(());
     }
     create_one(service, &change, &creator, draft, account).await?;
@@ -124,4 +128,22 @@ async fn has_had_turn(
         .filter(invitation::Column::JoinLinkId.eq(link.id))
         .filter(invitation::Column::State.is_not_in([State::Pending, State::Expired]));
     Ok(settled.one(change.connection()).await?.is_some())
+}
+
+/// Returns true if links have sent this address all that they may within a day.
+///
+/// A root has a smaller limit, so that its links cannot keep the address from those of another.
+async fn has_had_enough(
+    change: &Change<'_>,
+    root: Uuid,
+    email: &EmailAddress,
+) -> Result<bool, DbErr> {
+    let sent = invitation::Entity::find()
+        .filter(invitation::Column::Email.eq(email.as_str()))
+        .filter(invitation::Column::JoinLinkId.is_not_null())
+        .filter(invitation::Column::CreatedAt.gt(change.now - kernel::Duration::days(1)));
+    let in_root =
+        sent.clone().filter(ancestor::is_within(invitation::Column::OrganisationId, root));
+    Ok(in_root.count(change.connection()).await? >= MAX_JOIN_EMAILS_OF_ROOT
+        || sent.count(change.connection()).await? >= MAX_JOIN_EMAILS)
 }

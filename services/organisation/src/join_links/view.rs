@@ -64,6 +64,7 @@ pub(super) async fn build_protos(
             allowed_domains: words(&link.allowed_domains),
             max_uses: link.max_uses,
             accepted_count: uses.accepted,
+            awaiting_approval_count: uses.awaiting_approval,
             pending_count: uses.pending,
             state: state.into(),
             obstacle: obstacle.map(|reason| reason.to_string()).unwrap_or_default(),

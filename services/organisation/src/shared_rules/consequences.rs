@@ -31,7 +31,7 @@
 //! - An acceptance, an approval, a restored or moved membership and a new request lock a membership before the person.
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
 //! - An invitation locks its invitee early, but that lock conflicts only with `orphans::mark`, which takes no other.
-//! - An invitation that gets a new link, an archiving, a move and an erasure lock join links late.
+//! - An archiving, a move, a role's deletion and an erasure lock join links late.
 //! - Several decisions of an access review repeat 8 and 9 for each member.
 //! - A batch of a root's deletion locks its archived organisation first.
 //! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all

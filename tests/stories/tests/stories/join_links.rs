@@ -1,7 +1,7 @@
 //! Join links over REST, from the command line, and on their page.
 
 use serde_json::json;
-use stories::{Platform, Process};
+use stories::{PASSWORD, Platform, Process};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
@@ -11,7 +11,7 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
     platform.member(&owner, &school, "member@pupils.example", "user").await;
     let links = format!("/api/organisations/{school}/join-links");
     assert_eq!(owner.post(&links, &json!({})).await.reason(), "JOIN_LINK_UNRESTRICTED");
-    let wish = json!({ "allowed_domains": ["pupils.example"], "max_uses": 2 });
+    let wish = json!({ "allowed_domains": ["pupils.example"], "max_uses": 1 });
     let link = owner.post(&links, &wish).await.expect(201);
     let id = link["id"].as_str().expect("an id");
     let url = link["url"].as_str().expect("a URL");
@@ -27,8 +27,12 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
     assert_eq!(enter("ada@pupils.example").await, answer);
     assert_eq!(enter("ada").await.0, 422);
     assert_eq!(enter("bob@pupils.example").await, answer);
+    let of_ada = platform.link_mailed_to("ada@pupils.example").await;
+    platform.anonymous().enrol(&of_ada, "Ada", PASSWORD).await;
     let (status, page) = enter("eve@pupils.example").await;
     assert!(status == 403 && page.contains("no places left"), "{page}");
+    let (status, page) = visitor.open(&platform.link_mailed_to("bob@pupils.example").await).await;
+    assert!(status == 410 && page.contains("no places left"), "{page}");
     assert_eq!(visitor.submit(&url[..url.len() - 1], &[]).await.0, 404);
 
     let pending =
@@ -60,5 +64,5 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
     let revoked = owner
         .post(&format!("/api/join-links/{newest}/revoke?revoke_invitations=true"), &json!({}))
         .await;
-    assert_eq!(revoked.expect(200)["state"], "revoked");
+    assert_eq!(revoked.expect(200)["status"], "revoked");
 }

@@ -33,6 +33,8 @@ pub(crate) enum DeadEnd {
     Declined,
     /// The inviter may no longer offer these rights.
     Withdrawn,
+    /// The invitation is from a join link that is full, or whose role has become administrative.
+    JoinLinkUnusable,
     /// The organisation is archived, or does not allow the domain of the address.
     Closed,
     /// The platform has suspended the organisation's root. The link works again afterwards.
@@ -60,9 +62,8 @@ impl DeadEnd {
             Reason::LinkExpired | Reason::InvitationExpired => Self::Expired,
             Reason::LinkRevoked | Reason::InvitationRevoked => Self::Revoked,
             Reason::InvitationDeclined => Self::Declined,
-            Reason::InviterLostRight
-            | Reason::InvitationSuperseded
-            | Reason::JoinLinkRoleAdministrative => Self::Withdrawn,
+            Reason::InviterLostRight | Reason::InvitationSuperseded => Self::Withdrawn,
+            Reason::JoinLinkFull | Reason::JoinLinkRoleAdministrative => Self::JoinLinkUnusable,
             Reason::OrganisationArchived
             | Reason::DomainNotAllowed
             | Reason::PasswordAccountsRefused => Self::Closed,
@@ -114,6 +115,7 @@ impl DeadEnd {
             Self::Revoked => "end-revoked",
             Self::Declined => "end-declined",
             Self::Withdrawn => "end-withdrawn",
+            Self::JoinLinkUnusable => "end-join-link",
             Self::Closed => "end-closed",
             Self::Paused => "end-paused",
             Self::NeedsDirectory => "end-needs-directory",

@@ -30,7 +30,6 @@ pub(super) async fn renew(
             notice(StatusCode::GONE, "renew-superseded", Some("/sign-in"))
         }
         Reason::JoinLinkEnded => notice_with_help(StatusCode::GONE, "join-link-ended"),
-        Reason::JoinLinkFull => notice_with_help(StatusCode::FORBIDDEN, "join-link-full"),
         Reason::JoinLinksDisabled => notice_with_help(StatusCode::FORBIDDEN, "join-link-paused"),
         _ => return Err(problem.into()),
     })

@@ -86,7 +86,14 @@ impl OneInvitation {
     fn may_invite_again(&self) -> bool {
         let state = self.invitation.state();
         let has_ended = [InvitationState::Declined, InvitationState::Revoked].contains(&state);
-        has_ended && self.tabs.may(Permission::InvitationsCreate)
+        let is_final = state == InvitationState::Expired && self.is_left_by_join_link();
+        (has_ended || is_final) && self.tabs.may(Permission::InvitationsCreate)
+    }
+
+    /// Returns true if the invitation is open and from a join link, but cannot be resent.
+    fn is_left_by_join_link(&self) -> bool {
+        let Invitation { join_link_id, may_reissue, is_reissue_suppressed, .. } = &self.invitation;
+        self.is_open() && !join_link_id.is_empty() && !may_reissue && !is_reissue_suppressed
     }
 
     fn roles(&self) -> String {
@@ -114,6 +121,9 @@ impl OneInvitation {
     fn obstacle(&self) -> String {
         let Invitation { inviter_id, invitee_id, .. } = &self.invitation;
         match obstacle(self.invitation.diagnosis()) {
+            Some("obstacle-inviter") if self.is_left_by_join_link() => {
+                translate("join-link-title.not-resendable")
+            }
             Some("obstacle-inviter") if inviter_id == invitee_id => {
                 translate("invitation-not-resendable")
             }

@@ -23,6 +23,7 @@ use gateway_web::{
         routing::{get, get_post},
     },
     language::translate_with_all,
+    notice::notice,
     page, translate,
 };
 
@@ -84,11 +85,18 @@ async fn show(
     Path((organisation, id)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     let mut links = gateway.join_links(person.clone());
-    let (tabs, found) = tokio::try_join!(
+    let (tabs, found) = tokio::join!(
         Tabs::read(&gateway, &person, &organisation, "invitations"),
         links.get_join_link(GetJoinLinkRequest { id }),
-    )?;
-    let link = found.into_inner().join_link.ok_or_else(Problem::internal)?;
+    );
+    let tabs = tabs?;
+    let link = match found.map_err(Problem::from) {
+        // An invitation still names its link after that is deleted.
+        Err(problem) if problem.reason() == Reason::JoinLinkNotFound => {
+            return Ok(notice(problem.status, "join-link-gone", None));
+        }
+        found => found?.into_inner().join_link.ok_or_else(Problem::internal)?,
+    };
     // Under another organisation's name, the link would mislead.
     if link.organisation_id != tabs.organisation.id {
         return Ok(Redirect::to(&path_of(&link)).into_response());

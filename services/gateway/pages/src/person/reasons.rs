@@ -37,6 +37,7 @@ pub(crate) fn message_of(found: &Diagnosis) -> (&'static str, &'static str) {
         Reason::InvitationDeclined => ("alert", "diagnosis-invitation-declined"),
         Reason::InviterLostRights => ("alert", "diagnosis-inviter"),
         Reason::ApplicationUnavailable => ("apps", "diagnosis-invitation-application"),
+        Reason::JoinLinkUnusable => ("alert", "diagnosis-join-link"),
         Reason::DomainNotAllowed => ("alert", "diagnosis-invitation-domain"),
         Reason::EmailQueued => ("clock", "diagnosis-email-queued"),
         Reason::EmailDelayed => ("clock", "diagnosis-email-delayed"),

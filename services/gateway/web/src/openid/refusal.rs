@@ -98,6 +98,7 @@ fn sentence(found: &Diagnosis) -> Option<String> {
         | Reason::InvitationRevoked
         | Reason::InviterLostRights
         | Reason::ApplicationUnavailable
+        | Reason::JoinLinkUnusable
         | Reason::DomainNotAllowed => "refusal-invitation",
         // The page offers pending invitations and the form. A person with a session has passed the account's checks.
         _ => return None,

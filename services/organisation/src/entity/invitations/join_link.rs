@@ -1,11 +1,12 @@
 use std::collections::HashMap;
 
 use kernel::Time;
-use sea_orm::{QuerySelect as _, entity::prelude::*};
+use sea_orm::{JoinType, QuerySelect as _, entity::prelude::*};
 
 use crate::entity::{
-    ancestor,
+    access_request, ancestor,
     invitation::{self, InviterKind, State},
+    role,
 };
 
 /// A link with which people ask for an invitation. Its token is sealed from the identifier, and is not stored.
@@ -35,10 +36,13 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// The invitations that count against a link's `max_uses`.
+/// What has become of a link's invitations.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Uses {
+    /// Those that count against `max_uses`. An acceptance that was not approved does not.
     pub accepted: i32,
+    /// A part of `accepted`.
+    pub awaiting_approval: i32,
     pub pending: i32,
 }
 
@@ -47,8 +51,10 @@ impl Model {
         self.revoked_at.is_none() && now < self.expires_at
     }
 
+    /// Pending invitations do not count. Otherwise invented addresses would fill a link, and its last use would show
+    /// which addresses get an invitation.
     pub(crate) fn is_full(&self, uses: Uses) -> bool {
-        uses.accepted + uses.pending >= self.max_uses
+        uses.accepted >= self.max_uses
     }
 
     /// Returns the link's offer as an invitation without an invitee.
@@ -70,30 +76,64 @@ pub(crate) fn active(now: Time) -> Select<Entity> {
     Entity::find().filter(Column::RevokedAt.is_null()).filter(Column::ExpiresAt.gt(now))
 }
 
-/// Counts the uses of links. A link without any has no entry.
-///
-/// An overdue invitation counts until the timer has ended it, because the mail queue may still extend it.
+/// Counts the uses of links, without the invitations in `except`. A link without any has no entry.
 pub(crate) async fn count_uses(
     connection: &db::Connection,
     links: &[Uuid],
+    except: &[Uuid],
 ) -> Result<HashMap<Uuid, Uses>, DbErr> {
+    use access_request::{Column as Request, State as Approval};
     use invitation::Column as Invitation;
+    let request = invitation::Entity::belongs_to(access_request::Entity)
+        .from(Invitation::AccessRequestId)
+        .to(Request::Id);
     let counts = invitation::Entity::find()
+        .join(JoinType::LeftJoin, request.into())
         .select_only()
         .columns([Invitation::JoinLinkId, Invitation::State])
+        .column_as(Request::State, "approval")
         .expr(Invitation::Id.count())
         .filter(Invitation::JoinLinkId.is_in(links.iter().copied()))
         .filter(Invitation::State.is_in([State::Accepted, State::Pending]))
+        .filter(Invitation::Id.is_not_in(except.iter().copied()))
         .group_by(Invitation::JoinLinkId)
         .group_by(Invitation::State)
-        .into_tuple::<(Uuid, State, i64)>();
+        .group_by(Request::State)
+        .into_tuple::<(Uuid, State, Option<Approval>, i64)>();
     let mut all = HashMap::<Uuid, Uses>::new();
-    for (link, state, count) in counts.all(connection).await? {
+    for (link, state, approval, count) in counts.all(connection).await? {
         let uses = all.entry(link).or_default();
-        let counter = if state == State::Accepted { &mut uses.accepted } else { &mut uses.pending };
-        *counter = i32::try_from(count).unwrap_or(i32::MAX);
+        let count = i32::try_from(count).unwrap_or(i32::MAX);
+        match approval {
+            _ if state == State::Pending => uses.pending += count,
+            None | Some(Approval::Approved) => uses.accepted += count,
+            Some(Approval::Pending) => {
+                uses.accepted += count;
+                uses.awaiting_approval += count;
+            }
+            Some(Approval::Rejected | Approval::Withdrawn | Approval::Expired) => {}
+        }
     }
     Ok(all)
+}
+
+/// Revokes the links that offer a role which is being deleted. Otherwise they would offer the next role with its key.
+pub(crate) async fn revoke_offering(
+    tx: &db::Connection,
+    role: &role::Model,
+    now: Time,
+) -> Result<(), DbErr> {
+    let (is_in_reach, keys) = match role.is_application_role {
+        true => (Column::ApplicationId.eq(role.owner_id), Column::ApplicationRoles),
+        false => (ancestor::is_within(Column::OrganisationId, role.owner_id), Column::Roles),
+    };
+    let links = active(now).filter(is_in_reach).select_only().columns([Column::Id, keys]);
+    let mut links: Vec<(Uuid, String)> = links.into_tuple().all(tx).await?;
+    links.retain(|(_, keys)| keys.split(' ').any(|key| key.eq_ignore_ascii_case(&role.key)));
+    for batch in links.chunks(1_000) {
+        revoke(tx, Column::Id.is_in(batch.iter().map(|(id, _)| *id)), now).await?;
+    }
+    Ok(())
 }
 
 /// Revokes the links of an organisation and of all below it. Its tree must be locked, so that no link is being made.

@@ -76,9 +76,14 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
         ),
         // The record of a change names the roles before it. A member who lacks one of those now has lost it.
         Kind::RoleLost(key) => {
-            let names_it = format!("%before=%{}%", key.to_ascii_lowercase());
-            let details = Func::lower(Column::Details.into_expr());
-            (is_about("membership").and(details.like(names_it)), vec![])
+            // With a space for each separator, the pattern matches only a whole key.
+            let with_space = |text: Expr, separator: &str| {
+                Expr::from(Func::cust("replace").args([text, separator.into(), " ".into()]))
+            };
+            let details = Func::lower(Column::Details.into_expr()).into();
+            let words = with_space(with_space(details, "="), "\n");
+            let names_it = format!("% before% {} %", key.to_ascii_lowercase());
+            (is_about("membership").and(words.like(names_it)), vec![])
         }
         Kind::AccessWithdrawn(application) => {
             (did(&[ApplicationsWithdrawAccess]).and(is_about_access(application)), vec![])

@@ -62,6 +62,7 @@ pub(crate) async fn accept(
     };
 
     let change = service.begin(call).await?;
+    join_links::lock(&change, offered.join_link_id).await?;
     let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
     // A refusal below rolls this back.
     let accepted = settlement::end(&change, id, Settlement::AcceptedBy(call.subject)).await?;
@@ -84,9 +85,7 @@ pub(crate) async fn accept(
     let Acceptance { offer, needs_approval, is_first_owner } =
         evaluate(&change, &found, &inviter).await?;
     // The use of the link has checked this too, but the invitee or their rights may have changed since.
-    if found.join_link_id.is_some() && join_links::would_bring_back(&change, &found).await? {
-        return Err(Error::InvitationSuperseded);
-    }
+    join_links::require_no_return(&change, &found, change.now).await?;
     // The invited address was checked with the invitation, but the person may have another one by now.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
     if email != found.email {

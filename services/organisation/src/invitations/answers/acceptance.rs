@@ -33,7 +33,7 @@ use crate::{
         grants::{Holding, ResolvedOffer},
     },
     invitations::{inviters_own, platform_callback},
-    shared_rules::offers::{join_links, require_domain},
+    shared_rules::offers::{join_links::Origins, require_domain},
 };
 
 /// The result of accepting an offer.
@@ -64,6 +64,7 @@ struct AcceptanceContext {
     first_owners: Vec<Uuid>,
     /// The inviters that are disabled or deleted service accounts.
     stopped_inviters: Vec<Uuid>,
+    join_links: Origins,
 }
 
 /// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
@@ -73,7 +74,7 @@ struct AcceptanceContext {
 /// - The invitation is pending.
 /// - The organisation is not archived or suspended, and still allows the invited address.
 /// - The invitee is not a suspended member.
-/// - The roles exist. If the invitation is from a join link, none is administrative.
+/// - The roles exist. If the invitation is from a join link, none is administrative, and the link has a use left.
 /// - The inviter is no disabled or deleted service account.
 /// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no such right,
 ///   but their roles in an application must still be invitable.
@@ -139,7 +140,6 @@ pub(crate) async fn build_protos(
     let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     let context = AcceptanceContext::read(connection, &open).await?;
     let places = Vec::from_iter(open.iter().map(|offer| offer.organisation_id));
-    let ended_links = join_links::find_ended(connection, &open, now).await?;
     let bounds = match call {
         Some(call) => call.bounds(connection, &places).await?,
         None => Bounds::Everywhere,
@@ -189,7 +189,7 @@ pub(crate) async fn build_protos(
         if let Some((call, rights)) = caller.filter(|(call, _)| !stays_orphan(call)) {
             context.add_allowed(invitation, offer, call, &rights);
             invitation.may_reissue &=
-                offer.join_link_id.is_none_or(|id| !ended_links.contains(&id));
+                offer.join_link_id.is_none_or(|id| !context.join_links.has_ended(id, now));
         }
     }
     Ok(invitations)
@@ -238,6 +238,7 @@ impl AcceptanceContext {
             stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
             chains,
             members: members.collect(),
+            join_links: Origins::read(connection, offers).await?,
             roles,
             applications: HashMap::new(),
             default_roles: HashMap::new(),
@@ -291,9 +292,7 @@ impl AcceptanceContext {
         }
         let is_first_owner = self.first_owners.contains(&offer.id);
         let rights = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
-        if offer.join_link_id.is_some() {
-            join_links::require_plain_roles(&rights.roles)?;
-        }
+        self.join_links.require_to_accept(offer, &rights.roles)?;
         let needs_approval =
             (policy.approval_required() || offer.needs_approval) && !is_first_owner;
         let offer = Holding { attributes: offer.attributes(), ..rights };
@@ -357,7 +356,9 @@ impl AcceptanceContext {
         // A new link would meet the same obstacle.
         let is_futile = matches!(
             invitation.diagnosis(),
-            DiagnosisReason::DomainNotAllowed | DiagnosisReason::MembershipSuspended
+            DiagnosisReason::DomainNotAllowed
+                | DiagnosisReason::MembershipSuspended
+                | DiagnosisReason::JoinLinkUnusable
         );
         invitation.may_reissue =
             !offer.email.is_empty() && !is_futile && (is_onboarding || may_offer);

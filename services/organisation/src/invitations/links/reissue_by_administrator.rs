@@ -22,7 +22,10 @@ use crate::{
         self, answers::acceptance::inviter_recheck::is_orphan, diagnosis::require_reachable,
         invitee::find_or_create_invitee, inviters_own, platform_callback,
     },
-    shared_rules::{offers::target_application::find_target_application, people},
+    shared_rules::{
+        offers::{join_links, target_application::find_target_application},
+        people,
+    },
 };
 
 /// Sends a pending or expired invitation again, with a new link. The earlier link stops working.
@@ -48,6 +51,7 @@ pub(crate) async fn reissue(
 
     let change = service.begin(call).await?;
     let now = change.now;
+    join_links::lock(&change, earlier.join_link_id).await?;
     let visible = invitations::lock_visible_to(&change, id, call, now).await?;
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
     inviters_own::or_require(call, &rights, found.inviter_id, Permission::InvitationsReissue)?;

@@ -8,6 +8,7 @@ use crate::{
     entity::invitation::{Entity, Model, State},
     error::Error,
     invitations::{diagnosis::require_reachable, invitee},
+    shared_rules::offers::join_links,
 };
 
 /// Emails a new link for an expired invitation to the invited address. The old link stops working.
@@ -34,6 +35,7 @@ pub(crate) async fn renew_link(
     let invitee = invitee::find_or_create_invitee(service, &found).await?;
 
     let change = service.begin_as_usher(AuditAction::InvitationsRenew).await?;
+    join_links::lock(&change, found.join_link_id).await?;
     let locked =
         Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(change.connection()).await?;
     let found = locked.ok_or(Error::LinkInvalid)?;

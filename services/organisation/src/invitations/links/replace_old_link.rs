@@ -35,7 +35,7 @@ pub(crate) struct Inviter {
 
 /// Checks that an invitation may get a new link in the name of its inviter, and returns them.
 ///
-/// Errors: it is neither pending nor expired, it is superseded, or nobody could accept it with a new link.
+/// Errors: it is neither pending nor expired, it is superseded, its join link has ended, or nobody could accept it.
 pub(crate) async fn keep_inviter(
     service: &Organisations,
     connection: &db::Connection,
@@ -50,6 +50,7 @@ pub(crate) async fn keep_inviter(
     if found.email.is_empty() || is_superseded(connection, found, has_expired).await? {
         return Err(Error::InvitationSuperseded);
     }
+    join_links::require_to_send(service, connection, found).await?;
     let rights =
         membership::rights(connection, found.inviter_id, found.organisation_id, now).await?;
     let inviters =
@@ -60,7 +61,9 @@ pub(crate) async fn keep_inviter(
     Ok(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights, hides_suspension: false })
 }
 
-/// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.
+/// Gives an invitation a new link, and asks for its email. Returns the change and the invitation.
+///
+/// The caller has locked its join link, and then the invitation.
 ///
 /// Errors: the invitation is neither pending nor expired, its join link has ended, or nobody could accept it.
 /// Event: `organisation.invitation.reissued.v1`.
@@ -82,8 +85,7 @@ pub(crate) async fn begin<'a>(
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
     let mut life = policy.life().unwrap_or(service.link_lifetime);
-    if let Some(link) = found.join_link_id {
-        join_links::lock_active(&change, link, has_expired).await?;
+    if found.join_link_id.is_some() {
         life = life.min(join_links::JOIN_INVITATION_LIFETIME);
     }
     let expires_at = now + life;
@@ -122,6 +124,7 @@ pub(crate) async fn begin<'a>(
     if !reissued {
         return Err(Error::NotPending(found.state_at(now)));
     }
+    join_links::require_to_send(service, &change, &found).await?;
     // A link that nobody can use is not emailed.
     let inviters = InviterRights::from([((inviter.id, found.organisation_id), inviter.rights)]);
     let offer = std::slice::from_ref(&found);

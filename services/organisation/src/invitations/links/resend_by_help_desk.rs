@@ -10,6 +10,7 @@ use crate::{
     error::Error,
     foundation::call::Call,
     invitations::{diagnosis::require_reachable, invitee},
+    shared_rules::offers::join_links,
 };
 
 /// Resends a pending or expired invitation with a new link. The earlier link stops working.
@@ -39,6 +40,7 @@ pub(crate) async fn resend(
 
     let change = service.begin(call).await?;
     let now = change.now;
+    join_links::lock(&change, earlier.join_link_id).await?;
     let locked = Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(change.connection());
     let found = locked.await?.ok_or(Error::InvitationNotFound)?;
     let inviter = replace_old_link::keep_inviter(service, &change, &found).await?;

@@ -10,7 +10,7 @@ use crate::{
     AfterRestore,
     data_care::retention,
     entity::{invitation, join_link},
-    invitations::tests::{accept, reissue, renew},
+    invitations::tests::{accept, policy, reissue, renew},
     shared_rules::consequences::erasure::erase_user,
     testing::reason,
 };
@@ -20,6 +20,8 @@ testkit::on_both_databases!(
     a_revoked_link_renews_nothing_and_can_revoke_its_invitations,
     archiving_and_moving_end_a_link_and_a_suspension_pauses_it,
     a_restore_and_an_erasure_end_a_link,
+    only_an_approval_takes_a_use_and_revoking_withdraws_the_requests,
+    a_link_does_not_offer_the_next_role_with_its_key,
 );
 
 async fn the_creators_rights_count_at_each_use_and_nobody_takes_the_link_over(
@@ -80,6 +82,46 @@ async fn a_revoked_link_renews_nothing_and_can_revoke_its_invitations(test_infra
         revoke(teacher, &link, true).await.unwrap();
     assert_eq!([accepted_count, pending_count], [1, 0]);
     assert_eq!(fixture.history("join_links.revoke", &link.id).await, 1);
+}
+
+async fn only_an_approval_takes_a_use_and_revoking_withdraws_the_requests(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, teacher, school, .. } = &scene;
+    policy(fixture, school, |row| row.approval_required = true).await;
+    let link = scene.link().await;
+    let mut requests = Vec::new();
+    for email in ["eve@school.example", "mallory@school.example"] {
+        let invited = scene.invited(&link, email).await;
+        requests.push(accept(&fixture.person(email), &invited.id).await.unwrap().access_request_id);
+    }
+    let rejection = RejectAccessRequestRequest {
+        id: requests[0].clone(),
+        reason: "Unknown".to_owned(),
+        ..Default::default()
+    };
+    owner.access_requests().reject_access_request(rejection).await.unwrap();
+    let JoinLink { accepted_count, awaiting_approval_count, .. } = scene.get(&link).await;
+    assert_eq!([accepted_count, awaiting_approval_count], [1, 1]);
+
+    assert_eq!(revoke(teacher, &link, true).await.unwrap().accepted_count, 0);
+    let request = GetAccessRequestRequest { id: requests[1].clone() };
+    let found = owner.access_requests().get_access_request(request).await.unwrap();
+    let found = found.into_inner().access_request.unwrap();
+    assert_eq!((found.state(), &found.join_link_id), (AccessRequestState::Withdrawn, &link.id));
+}
+
+async fn a_link_does_not_offer_the_next_role_with_its_key(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { owner, root, .. } = &scene;
+    let link = scene.link().await;
+    let request = CreateJoinLinkRequest { roles: Vec::new(), ..scene.request() };
+    let other = create(owner, request).await.unwrap();
+    let request = ListRolesRequest { organisation_id: root.clone(), ..Default::default() };
+    let roles = owner.roles().list_roles(request).await.unwrap().into_inner().roles;
+    let id = roles.into_iter().find(|role| role.key == "pupil").unwrap().id;
+    owner.roles().delete_role(DeleteRoleRequest { id, ..Default::default() }).await.unwrap();
+    assert_eq!(scene.get(&link).await.state(), JoinLinkState::Revoked);
+    assert_eq!(scene.get(&other).await.state(), JoinLinkState::Active);
 }
 
 async fn archiving_and_moving_end_a_link_and_a_suspension_pauses_it(test_infra: TestInfra) {

@@ -9,7 +9,7 @@ use super::Scene;
 use crate::{
     applications::tests::{add_role, grant},
     entity::fact,
-    invitations::tests::{accept, invite, invite_with, membership_of},
+    invitations::tests::{accept, invite, invite_with, membership_of, reissue, update},
     testing::{Account, reason},
 };
 
@@ -17,6 +17,7 @@ testkit::on_both_databases!(
     a_removed_or_suspended_account_needs_a_personal_invitation,
     an_expired_membership_does_not_return,
     a_lost_role_does_not_return,
+    an_edit_does_not_add_a_lost_role,
 );
 
 impl Scene {
@@ -75,6 +76,7 @@ async fn an_expired_membership_does_not_return(test_infra: TestInfra) {
     scene.pass(Duration::hours(2)).await;
     let guest = scene.fixture.renew(&guest);
     assert_eq!(reason(accept(&guest, &early.id).await), "INVITATION_SUPERSEDED");
+    assert_eq!(reason(reissue(&scene.owner, &early.id).await), "INVITATION_SUPERSEDED");
     scene.fixture.sweep_memberships().await;
     assert_eq!(reason(accept(&guest, &early.id).await), "INVITATION_SUPERSEDED");
     assert_eq!(membership_of(&scene.fixture, &guest, &scene.school).await, None);
@@ -116,4 +118,26 @@ async fn a_lost_role_does_not_return(test_infra: TestInfra) {
     let deleted = fact::Entity::delete_by_id(key).exec(fixture.service.database.write()).await;
     assert_eq!(deleted.unwrap().rows_affected, 1);
     scene.is_ignored(&link, &demoted.email).await;
+    // The record of `pupil` says nothing about a role whose key is a part of that.
+    let database = fixture.service.database.read();
+    let member = (demoted.id, school.parse().unwrap());
+    assert!(!crate::foundation::facts::has_lost_role(database, member, "pup").await.unwrap());
+}
+
+async fn an_edit_does_not_add_a_lost_role(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, .. } = &scene;
+    let ada = fixture.member("ada@school.example", root, &["teacher", "user"]).await;
+    let invited = scene.invited(&scene.link().await, &ada.email).await;
+    let request = CreateRoleRequest {
+        organisation_id: root.clone(),
+        key: "guest".to_owned(),
+        display_name: "Guest".to_owned(),
+        ..Default::default()
+    };
+    owner.roles().create_role(request).await.unwrap();
+    scene.set_roles(&ada, root, &["guest"]).await;
+    scene.set_roles(&ada, root, &["user"]).await;
+    let edited = Invitation { roles: vec!["guest".to_owned()], ..invited.clone() };
+    assert_eq!(reason(update(owner, edited, &["roles"]).await), "INVITATION_SUPERSEDED");
 }

@@ -20,8 +20,8 @@ use crate::{
 testkit::on_both_databases!(
     a_visitor_gets_an_ordinary_invitation_in_the_creators_name,
     members_and_refused_people_get_the_same_answer,
-    an_unanswered_invitation_frees_its_use_and_gets_no_further_email,
-    visitors_at_the_same_time_do_not_exceed_the_uses,
+    an_unanswered_invitation_takes_no_use_and_gets_no_further_email,
+    acceptances_at_the_same_time_do_not_exceed_the_uses,
     somebody_else_approves_even_after_the_policy_has_changed,
 );
 
@@ -81,7 +81,7 @@ async fn members_and_refused_people_get_the_same_answer(test_infra: TestInfra) {
     scene.is_ignored(&link, &fixture.person("known@school.example").email).await;
 }
 
-async fn an_unanswered_invitation_frees_its_use_and_gets_no_further_email(test_infra: TestInfra) {
+async fn an_unanswered_invitation_takes_no_use_and_gets_no_further_email(test_infra: TestInfra) {
     let mut scene = Scene::set(test_infra).await;
     let events = scene.fixture.listen();
     let link = create(&scene.teacher, CreateJoinLinkRequest { max_uses: 1, ..scene.request() })
@@ -89,7 +89,7 @@ async fn an_unanswered_invitation_frees_its_use_and_gets_no_further_email(test_i
         .unwrap();
     let typo = scene.invited(&link, "adda@school.example").await;
     assert_eq!(typo.expires_at, Some(api::timestamp(scene.fixture.now() + Duration::days(1))));
-    assert_eq!(scene.enter(&link, "ada@school.example").await, "JOIN_LINK_FULL");
+    let ada = scene.invited(&link, "ada@school.example").await;
 
     let expires_at = Some(api::timestamp(scene.fixture.now() + Duration::days(3)));
     let longer = Invitation { expires_at, ..typo.clone() };
@@ -101,26 +101,38 @@ async fn an_unanswered_invitation_frees_its_use_and_gets_no_further_email(test_i
     );
 
     scene.pass(Duration::days(3)).await;
-    let ada = scene.invited(&link, "ada@school.example").await;
-    assert_eq!(reason(renew(&scene.fixture, &typo).await), "JOIN_LINK_FULL");
-    scene.pass(Duration::days(1)).await;
+    // The person counts as informed, so the removal of their unused account sends no email.
+    let request = FindUnusedUsersRequest { user_ids: vec![typo.invitee_id.clone()] };
+    let mut identity = scene.fixture.account("identity", "users.dispose").memberships();
+    let unused = identity.find_unused_users(request).await.unwrap().into_inner().users;
+    assert!(unused[0].informed_at.is_some());
     renew(&scene.fixture, &ada).await.unwrap();
     let renewed = scene.pending(&ada.email).await.unwrap();
     assert_eq!(renewed.expires_at, Some(api::timestamp(scene.fixture.now() + Duration::days(1))));
+    accept(&scene.fixture.person(&ada.email), &ada.id).await.unwrap();
+    assert_eq!(reason(renew(&scene.fixture, &typo).await), "JOIN_LINK_FULL");
     scene.fixture.wait_for_relay().await;
     assert_eq!(events.messages(api::events::INVITATION_EXPIRED).len(), 0);
 }
 
-async fn visitors_at_the_same_time_do_not_exceed_the_uses(test_infra: TestInfra) {
+async fn acceptances_at_the_same_time_do_not_exceed_the_uses(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let link = create(&scene.teacher, CreateJoinLinkRequest { max_uses: 3, ..scene.request() })
         .await
         .unwrap();
-    let emails = Vec::from_iter((0..8).map(|number| format!("pupil{number}@school.example")));
-    let mut answers = join_all(emails.iter().map(|email| scene.enter(&link, email))).await;
-    answers.sort();
-    assert_eq!(answers, [["JOIN_LINK_FULL"; 5].as_slice(), &["OK"; 3]].concat());
-    assert_eq!(scene.get(&link).await.pending_count, 3);
+    let mut invited = Vec::new();
+    for number in 0..8 {
+        let pupil = scene.fixture.person(&format!("pupil{number}@school.example"));
+        invited.push((scene.invited(&link, &pupil.email).await.id, pupil));
+    }
+    let answers = join_all(invited.iter().map(|(id, pupil)| accept(pupil, id))).await;
+    let late = answers.iter().position(Result::is_err).unwrap();
+    let mut reasons = Vec::from_iter(answers.into_iter().map(reason));
+    reasons.sort();
+    assert_eq!(reasons, [["JOIN_LINK_FULL"; 5].as_slice(), &["OK"; 3]].concat());
+    let late = scene.pending(&invited[late].1.email).await.unwrap();
+    assert_eq!((late.diagnosis(), late.may_reissue), (DiagnosisReason::JoinLinkUnusable, false));
+    assert_eq!(scene.enter(&link, "ada@school.example").await, "JOIN_LINK_FULL");
 }
 
 async fn somebody_else_approves_even_after_the_policy_has_changed(test_infra: TestInfra) {
@@ -187,11 +199,41 @@ async fn strangers_use_up_no_quota_and_a_class_gets_through() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn many_links_send_one_address_three_emails_a_day() {
+async fn the_links_of_a_root_send_one_address_ten_emails_a_day() {
     let scene = Scene::set(TestInfra::sqlite().await).await;
-    for _ in 0..3 {
-        let invited = scene.invited(&scene.link().await, "victim@school.example").await;
-        revoke(&scene.teacher, &invited.id).await.unwrap();
+    let link = scene.link().await;
+    // A repetition sends nothing, and does not count.
+    for _ in 0..12 {
+        scene.invited(&link, "victim@school.example").await;
     }
+    for _ in 0..9 {
+        revoke(&scene.teacher, &scene.pending("victim@school.example").await.unwrap().id)
+            .await
+            .unwrap();
+        scene.invited(&scene.link().await, "victim@school.example").await;
+    }
+    revoke(&scene.teacher, &scene.pending("victim@school.example").await.unwrap().id)
+        .await
+        .unwrap();
     scene.is_ignored(&scene.link().await, "victim@school.example").await;
+
+    // Another root still reaches the address, until all have sent thirty.
+    let mut counts = Vec::new();
+    for name in ["second", "third", "fourth"] {
+        let (owner, root) = scene.fixture.root(name).await;
+        let request = CreateJoinLinkRequest {
+            organisation_id: root.clone(),
+            allowed_domains: vec!["school.example".to_owned()],
+            ..Default::default()
+        };
+        let mut count = 0;
+        for _ in 0..10 {
+            let link = create(&owner, request.clone()).await.unwrap();
+            scene.enter(&link, "victim@school.example").await;
+            count += super::get(&owner, &link).await.unwrap().pending_count;
+            super::revoke(&owner, &link, true).await.unwrap();
+        }
+        counts.push(count);
+    }
+    assert_eq!(counts, [10, 10, 0]);
 }

@@ -94,6 +94,10 @@ pub(crate) async fn find_unused(
             user.organisation_id = at.to_string();
             user.organisation_display_name = names.get(&at).cloned().unwrap_or_default();
             user.informed_at = match invitation.state {
+                // Anybody may have typed the address into the link, so it gets no second email.
+                _ if invitation.join_link_id.is_some() => {
+                    Some(api::timestamp(invitation.updated_at))
+                }
                 State::Expired => match mail_settled_at(invitation) {
                     None if queued.contains(&invitation.id) => return None,
                     None if now < invitation.updated_at + EXPIRY_EMAIL_TIMEOUT => return None,

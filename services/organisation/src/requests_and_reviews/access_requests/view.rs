@@ -21,9 +21,9 @@ pub(super) async fn build_protos(
     if rows.is_empty() {
         return Ok(Vec::new());
     }
-    let inviters = find_inviters(connection, &rows).await?;
+    let invitations = find_invitations(connection, &rows).await?;
     let people = rows.iter().flat_map(|row| row.people().chain(row.decided_by));
-    let people = people.chain(inviters.values().copied());
+    let people = people.chain(invitations.values().map(|offer| offer.inviter_id));
     let people = person::of(connection, &people.collect::<Vec<_>>()).await?;
     let organisations: Vec<_> = rows.iter().map(|row| row.organisation_id).collect();
     let organisations = organisation::names(connection, &organisations).await?;
@@ -34,12 +34,15 @@ pub(super) async fn build_protos(
         let decided_by = row.decided_by.and_then(|id| people.get(&id));
         let organisation = organisations.get(&row.organisation_id).cloned();
         let application = row.application_id.and_then(|id| applications.get(&id).cloned());
-        let inviter = row.invitation_id.map(|id| inviters.get(&id).and_then(|it| people.get(it)));
+        let offer = row.invitation_id.and_then(|id| invitations.get(&id));
+        let inviter =
+            row.invitation_id.map(|_| offer.and_then(|offer| people.get(&offer.inviter_id)));
         // A service account invites in the name of the organisation.
         let inviter =
             inviter.and_then(|it| it.map(|it| it.display_name.clone()).or(organisation.clone()));
         proto::AccessRequest {
             invited_by_display_name: inviter.unwrap_or_default(),
+            join_link_id: api::optional_id(offer.and_then(|offer| offer.join_link_id)),
             organisation_display_name: organisation.unwrap_or_default(),
             application_display_name: application.unwrap_or_default(),
             decided_by_display_name: decided_by
@@ -60,11 +63,11 @@ pub(super) async fn build_proto(
     Ok(build_protos(connection, vec![row], now).await?.pop().unwrap_or_default())
 }
 
-/// Returns the inviter of each invitation that one of the requests belongs to.
-async fn find_inviters(
+/// Returns the invitations that the requests belong to.
+async fn find_invitations(
     connection: &db::Connection,
     rows: &[Model],
-) -> Result<HashMap<Uuid, Uuid>, DbErr> {
+) -> Result<HashMap<Uuid, invitation::Model>, DbErr> {
     let ids: Vec<_> = rows.iter().filter_map(|row| row.invitation_id).collect();
     if ids.is_empty() {
         return Ok(HashMap::new());
@@ -73,5 +76,5 @@ async fn find_inviters(
         .filter(invitation::Column::Id.is_in(ids))
         .all(connection)
         .await?;
-    Ok(found.into_iter().map(|it| (it.id, it.inviter_id)).collect())
+    Ok(found.into_iter().map(|offer| (offer.id, offer)).collect())
 }

@@ -31,7 +31,7 @@ pub(crate) async fn withdraw_batch(change: &Change<'_>, application: Uuid) -> Re
 }
 
 /// Withdraws the pending requests that match a condition. `cause` goes into the audit log.
-pub(super) async fn withdraw(
+pub(crate) async fn withdraw(
     change: &Change<'_>,
     which: Expr,
     cause: AuditReason,

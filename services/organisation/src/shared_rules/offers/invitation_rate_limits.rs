@@ -3,7 +3,7 @@
 use std::{net::IpAddr, time::Duration};
 
 use cache::RateLimit;
-use kernel::{EmailAddress, Uuid};
+use kernel::Uuid;
 use service::rate_limits::hashed;
 
 use crate::{
@@ -11,9 +11,7 @@ use crate::{
     entity::{invitation, join_link},
     error::Error,
     foundation::call::Call,
-    rate_limits::{
-        ACCOUNT_LOOKUPS, JOINS_PER_LINK, JOINS_PER_NETWORK, JOINS_PER_RECIPIENT, LINK_RENEWALS,
-    },
+    rate_limits::{ACCOUNT_LOOKUPS, JOINS_PER_NETWORK, LINK_RENEWALS, joins_per_link},
 };
 
 /// The name of a rate limit, and the time until its period ends.
@@ -46,6 +44,10 @@ impl Organisations {
         let own = [(LINK_RENEWALS, format!("{}:{}", found.id, found.issue))];
         if let Some((_, retry_after)) = RateLimit::first_exceeded(&self.cache, own).await {
             return Some(("recipient", retry_after));
+        }
+        // The visitors of a join link use up nobody's quota. They can renew only once a day, when the link has expired.
+        if found.join_link_id.is_some() {
+            return None;
         }
         self.count_against_limits(found.inviter_id, found.organisation_id, &found.email).await
     }
@@ -94,19 +96,11 @@ impl Organisations {
         let network = ip.map(|ip| kernel::client_network(ip).to_string()).unwrap_or_default();
         self.require_in_turn([
             ("network", JOINS_PER_NETWORK, format!("{}:{}", link.id, hashed(&network))),
-            ("link", JOINS_PER_LINK, link.id.to_string()),
+            ("link", joins_per_link(link.max_uses), link.id.to_string()),
             ("inviter", self.limits.inviter, format!("join:{}", link.creator_id)),
             ("organisation", self.limits.organisation, format!("join:{}", link.organisation_id)),
         ])
         .await
-    }
-
-    /// Counts an address apart from its daily emails, which strangers must not use up. Returns false above the limit.
-    pub(crate) async fn may_email_joiner(&self, root: Uuid, email: &EmailAddress) -> bool {
-        JOINS_PER_RECIPIENT
-            .check(&self.cache, format!("{root}:{}", hashed(email.as_str())))
-            .await
-            .is_ok()
     }
 
     /// Counts against limits, each with its name and subject. A call that one refuses does not count against the next.

@@ -1,18 +1,23 @@
 //! The rules that a join link passes on to its invitations. Nobody has chosen their invitees.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use crate::{
+    Organisations,
     domain::role::{Role, RoleKey, Roles},
-    entity::{invitation, join_link, organisation},
+    entity::{
+        invitation,
+        join_link::{self, Uses},
+        organisation,
+    },
     error::Error,
     foundation::{change::Change, facts, grants::Member},
 };
 
-/// Longest lifetime of an invitation from a join link. Until it is answered or expires, it takes one of the uses.
+/// Longest lifetime of an invitation from a join link.
 pub(crate) const JOIN_INVITATION_LIFETIME: Duration = Duration::days(1);
 
 /// Refuses the administrative roles of an organisation.
@@ -24,74 +29,121 @@ pub(crate) fn require_plain_roles(roles: &Roles) -> Result<(), Error> {
     }
 }
 
-/// Locks a link that must be active, before one of its invitations is emailed. `takes_use` is false for a pending one.
-pub(crate) async fn lock_active(
-    change: &Change<'_>,
-    id: Uuid,
-    takes_use: bool,
-) -> Result<(), Error> {
-    if !change.service.allows_join_links {
-        return Err(Error::JoinLinksDisabled);
-    }
-    let link = join_link::Entity::find_by_id(id).lock(LockType::NoKeyUpdate);
-    let link = link.one(change.connection()).await?.filter(|link| link.is_active(change.now));
-    let link = link.ok_or(Error::JoinLinkEnded)?;
-    let uses = join_link::count_uses(change, &[id]).await?.remove(&id);
-    if takes_use && link.is_full(uses.unwrap_or_default()) {
-        return Err(Error::JoinLinkFull);
+/// Locks a link, if there is one. Its revocation and the acceptances of its invitations then come before or after.
+pub(crate) async fn lock(change: &Change<'_>, link: Option<Uuid>) -> Result<(), DbErr> {
+    if let Some(id) = link {
+        let link = join_link::Entity::find_by_id(id).lock(LockType::NoKeyUpdate);
+        link.one(change.connection()).await?;
     }
     Ok(())
 }
 
-/// Returns the links of these invitations that have ended. It makes no query if none is from a link.
-pub(crate) async fn find_ended(
+/// Requires that a link still sends this offer to its invitee. It passes an invitation that is not from a link.
+pub(crate) async fn require_to_send(
+    service: &Organisations,
     connection: &db::Connection,
-    invitations: &[invitation::Model],
-    now: Time,
-) -> Result<HashSet<Uuid>, DbErr> {
-    let mut links = HashSet::from_iter(invitations.iter().filter_map(|offer| offer.join_link_id));
-    if !links.is_empty() {
-        let active = join_link::active(now).filter(join_link::Column::Id.is_in(links.clone()));
-        for link in active.all(connection).await? {
-            links.remove(&link.id);
-        }
+    offer: &invitation::Model,
+) -> Result<(), Error> {
+    let Some(id) = offer.join_link_id else { return Ok(()) };
+    if !service.allows_join_links {
+        return Err(Error::JoinLinksDisabled);
     }
-    Ok(links)
+    let now = service.clock.now();
+    let link = join_link::active(now).filter(join_link::Column::Id.eq(id));
+    link.one(connection).await?.ok_or(Error::JoinLinkEnded)?;
+    require_no_return(connection, offer, now).await
+}
+
+/// The links of some invitations that still exist, each with the uses by its other invitations.
+#[derive(Default)]
+pub(crate) struct Origins(HashMap<Uuid, (join_link::Model, Uses)>);
+
+impl Origins {
+    /// It makes no query if no invitation is from a link.
+    pub(crate) async fn read(
+        connection: &db::Connection,
+        offers: &[invitation::Model],
+    ) -> Result<Self, DbErr> {
+        let (offers, links): (Vec<_>, Vec<_>) =
+            offers.iter().filter_map(|offer| Some((offer.id, offer.join_link_id?))).unzip();
+        if links.is_empty() {
+            return Ok(Self::default());
+        }
+        let mut uses = join_link::count_uses(connection, &links, &offers).await?;
+        let links = join_link::Entity::find().filter(join_link::Column::Id.is_in(links));
+        let with_uses = |link: join_link::Model| {
+            let uses = uses.remove(&link.id).unwrap_or_default();
+            (link.id, (link, uses))
+        };
+        Ok(Self(links.all(connection).await?.into_iter().map(with_uses).collect()))
+    }
+
+    /// Returns the error with which an invitation's link prevents its acceptance, if it has a link.
+    pub(crate) fn require_to_accept(
+        &self,
+        offer: &invitation::Model,
+        roles: &Roles,
+    ) -> Result<(), Error> {
+        let Some(id) = offer.join_link_id else { return Ok(()) };
+        if self.0.get(&id).is_some_and(|(link, uses)| link.is_full(*uses)) {
+            return Err(Error::JoinLinkFull);
+        }
+        require_plain_roles(roles)
+    }
+
+    pub(crate) fn has_ended(&self, link: Uuid, now: Time) -> bool {
+        self.0.get(&link).is_none_or(|(link, _)| !link.is_active(now))
+    }
+}
+
+/// Refuses an invitation from a link if it would bring an account back. It passes other invitations.
+pub(crate) async fn require_no_return(
+    connection: &db::Connection,
+    offer: &invitation::Model,
+    now: Time,
+) -> Result<(), Error> {
+    if offer.join_link_id.is_some() && would_bring_back(connection, offer, now).await? {
+        return Err(Error::InvitationSuperseded);
+    }
+    Ok(())
 }
 
 /// Returns true if the invitee has lost their membership or a part of the offer, at its organisation or above.
 ///
 /// The time of the loss does not matter: a link is not a decision about any one person, so it cannot overrule one.
-pub(crate) async fn would_bring_back(
-    change: &Change<'_>,
+async fn would_bring_back(
+    connection: &db::Connection,
     offer: &invitation::Model,
+    now: Time,
 ) -> Result<bool, DbErr> {
     let person = offer.invitee_id;
-    let ended = facts::ended_memberships(change, &[person]).await?;
-    for place in organisation::chain(change, offer.organisation_id).await? {
+    let ended = facts::ended_memberships(connection, &[person]).await?;
+    for place in organisation::chain(connection, offer.organisation_id).await? {
         let key = (person, place.id);
-        let Some(member) = Member::read(change, person, place.id).await? else {
+        let Some(member) = Member::read(connection, person, place.id).await? else {
             if ended.contains(&key) {
                 return Ok(true);
             }
             continue;
         };
         let holding = member.holding();
-        let has_expired = holding.validity.expires_at.is_some_and(|end| end <= change.now);
-        if has_expired || holding.is_suspended || facts::was_excluded(change, key).await? {
+        let has_expired = holding.validity.expires_at.is_some_and(|end| end <= now);
+        if has_expired || holding.is_suspended || facts::was_excluded(connection, key).await? {
             return Ok(true);
         }
         for role in RoleKey::parse_stored(&offer.roles) {
             if !holding.roles.has_key(&role)
-                && facts::has_lost_role(change, key, role.as_str()).await?
+                && facts::has_lost_role(connection, key, role.as_str()).await?
             {
                 return Ok(true);
             }
         }
         let ever = Uuid::nil();
         if let Some(application) = offer.application_id
-            && (facts::has_withdrawn_access(change, person, place.id, application, ever).await?
-                || facts::has_reduced_access(change, person, place.id, application, ever).await?)
+            && (facts::has_withdrawn_access(connection, person, place.id, application, ever)
+                .await?
+                || facts::has_reduced_access(connection, person, place.id, application, ever)
+                    .await?)
         {
             return Ok(true);
         }

@@ -57,6 +57,7 @@ pub async fn check(reason: Reason) {
         ApplicationNotBooked | ApplicationUnavailable => Box::pin(of_booking(case, reason)).await,
         InvitationPending | InvitationExpired | InvitationRevoked | InvitationDeclined
         | InviterLostRights | DomainNotAllowed => Box::pin(of_invitation(case, reason)).await,
+        JoinLinkUnusable => Box::pin(of_join_link(case)).await,
         EmailQueued | EmailDelayed | EmailUndelivered | AddressSuppressed => {
             Box::pin(of_email(case, reason)).await
         }
@@ -326,6 +327,32 @@ async fn of_newcomer(case: &mut Case, reason: Reason) {
             decide("approved").await;
         }
     }
+}
+
+/// Somebody else takes the only use of the link.
+async fn of_join_link(case: &mut Case) {
+    let platform = &case.scene.platform;
+    let school = &case.scene.school;
+    let wish = json!({
+        "allowed_domains": [TOM.split_once('@').expect("an address").1, "pupils.example"],
+        "application_id": case.application.id,
+        "application_roles": ["user"],
+        "max_uses": 1,
+    });
+    let links = format!("/api/organisations/{school}/join-links");
+    let url = text(&case.admin.post(&links, &wish).await.expect(201)["url"]);
+    for email in [TOM, "ada@pupils.example"] {
+        platform.anonymous().submit(&url, &[("email", email)]).await;
+    }
+    case.link("/invitations/", 1).await;
+    let of_ada = platform.link_mailed_to("ada@pupils.example").await;
+    platform.anonymous().enrol(&of_ada, "Ada", PASSWORD).await;
+    let stuck = case.is_stuck(JoinLinkUnusable, ADMIN, "no longer lets the person in").await;
+    let list = format!("/organisations/{school}/invitations");
+    assert!(case.admin_sees(&list, "on hold: join link").await);
+    case.admin.set_state(&text(&stuck["invitation_id"]), "revoked").await.expect(200);
+    case.invite(&case.admin, json!({})).await;
+    case.enrol(2).await;
 }
 
 async fn of_invitation(case: &mut Case, reason: Reason) {

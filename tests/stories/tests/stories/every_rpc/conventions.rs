@@ -19,7 +19,7 @@ const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authoris
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
     Propose Protect Purge Read Receive Record Refresh Reject Remind Remove Rename Render Renew Reopen Repeat Replay Report \
     Reserve Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
-    Unsubscribe Watch Withdraw";
+    Unsubscribe Use Watch Withdraw";
 
 /// The released RPCs that break a convention. No other RPC can be added.
 const EXCEPTIONS: &[&str] = &[
@@ -90,8 +90,10 @@ fn lack(method: &MethodDescriptor) -> Option<&'static str> {
         fields.iter().all(|name| message.get_field_by_name(name).is_some())
     };
     if CREATING.contains(&verb) {
-        // The response to a retry is stored, and a secret must not be.
-        let is_secret = |name: &str| matches!(name.rsplit('_').next(), Some("secret" | "tokens"));
+        // The response to a retry is stored, and a secret must not be. The URL of a join link is one.
+        let is_secret = |name: &str| {
+            name == "join_link" || matches!(name.rsplit('_').next(), Some("secret" | "tokens"))
+        };
         let has_secret = response.fields().any(|it| is_secret(it.name()));
         (!has(&request, &["request_id"]) && !has_secret).then_some("request_id")
     } else if UPDATING.contains(&verb) {

@@ -21,6 +21,7 @@ pub(in crate::organisation) fn obstacle(diagnosis: Reason) -> Option<&'static st
     match diagnosis {
         Reason::InviterLostRights => Some("obstacle-inviter"),
         Reason::ApplicationUnavailable => Some("obstacle-application"),
+        Reason::JoinLinkUnusable => Some("obstacle-join-link"),
         Reason::DomainNotAllowed => Some("obstacle-domain"),
         Reason::MembershipSuspended => Some("obstacle-suspended"),
         Reason::OrganisationArchived => Some("obstacle-archived"),
