@@ -128,7 +128,6 @@ async fn an_edit_does_not_add_a_lost_role(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, root, .. } = &scene;
     let ada = fixture.member("ada@school.example", root, &["teacher", "user"]).await;
-    let invited = scene.invited(&scene.link().await, &ada.email).await;
     let request = CreateRoleRequest {
         organisation_id: root.clone(),
         key: "guest".to_owned(),
@@ -138,6 +137,7 @@ async fn an_edit_does_not_add_a_lost_role(test_infra: TestInfra) {
     owner.roles().create_role(request).await.unwrap();
     scene.set_roles(&ada, root, &["guest"]).await;
     scene.set_roles(&ada, root, &["user"]).await;
+    let invited = scene.invited(&scene.link().await, &ada.email).await;
     let edited = Invitation { roles: vec!["guest".to_owned()], ..invited.clone() };
     assert_eq!(reason(update(owner, edited, &["roles"]).await), "INVITATION_SUPERSEDED");
 }

@@ -47,6 +47,7 @@ fn as_listed(organisation: Organisation) -> Organisation {
         minimum_sign_in_policy: None,
         may_loosen_sign_in_policy: false,
         can_have_sub_organisations: false,
+        allows_join_links: false,
         root: false,
         may_move: false,
         may_delete: false,
