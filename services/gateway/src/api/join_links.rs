@@ -37,7 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::post("/api/join-links/{id}/revoke", 200)
             .named("revokeJoinLink", "End a join link")
             .idempotent()
-            .query(Field::all::<RevokeJoinLinkRequest>(&["id"]))
+            .body(Field::all::<RevokeJoinLinkRequest>(&["id"]))
             .answers::<JoinLink>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[JoinLinkNotFound])

@@ -138,10 +138,12 @@ fn template_variables(
     ];
     if let Asked | Reminded | Settled | Undecidable = kind {
         let name = match request.requester_display_name.as_str() {
-            "" => &request.requester_email,
-            _ => &request.requester_display_name,
+            "" => request.requester_email.clone(),
+            name if request.join_link_id.is_empty() => name.to_owned(),
+            // The visitor of a join link has chosen their own name.
+            name => format!("{name} ({})", request.requester_email),
         };
-        variables.push(("requester_name", name.clone()));
+        variables.push(("requester_name", name));
     }
     if let Received | Asked | Reminded | Decided | Settled = kind {
         variables.push(("proposed_by", request.proposed_by_display_name.clone()));
@@ -338,6 +340,7 @@ mod tests {
         let filled = fixture.world().filled.clone();
         assert_eq!(filled[0].variables["invited_by"], "Alan");
         assert!(!filled[1].variables.contains_key("invited_by"));
+        assert!(filled[1].variables["requester_name"].ends_with("(mary@example.com)"));
     }
 
     #[tokio::test(flavor = "multi_thread")]

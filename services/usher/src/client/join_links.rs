@@ -58,7 +58,7 @@ pub struct NewJoinLink {
     #[arg(long = "application-role", value_name = "KEY")]
     application_roles: Vec<String>,
     /// Number of people who can join, at most 500. The default is 50.
-    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(i32).range(1..))]
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(i32).range(1..=500))]
     max_uses: Option<i32>,
     /// Lifetime of the link, from 1h to 90d. The default is 7d.
     #[arg(long, value_name = "SPAN", value_parser = parse_life)]
@@ -133,17 +133,29 @@ fn print(links: Vec<JoinLink>, output: Output, out: Out<'_>) -> anyhow::Result<(
     if output == Output::Json {
         return Ok(json_list(out, &links)?);
     }
-    let mut table = Table::new(["ID", "STATE", "ACCEPTED", "PENDING", "EXPIRES", "URL"]);
+    let mut table = Table::new([
+        "ID",
+        "STATE",
+        "DOMAINS",
+        "APPLICATION",
+        "ACCEPTED",
+        "PENDING",
+        "EXPIRES",
+        "URL",
+    ]);
     for link in &links {
         let state = match link.obstacle.as_str() {
             "" => word(link.state().as_str_name(), "JOIN_LINK_STATE_"),
-            obstacle => obstacle.to_owned(),
+            "JOIN_LINK_FULL" => "full".to_owned(),
+            obstacle => format!("on hold: {obstacle}"),
         };
         let accepted = format!("{} of {}", link.accepted_count, link.max_uses);
         let pending = link.pending_count.to_string();
         table.row([
             &link.id,
             &state,
+            &link.allowed_domains.join(" "),
+            &link.application_display_name,
             &accepted,
             &pending,
             &format_time(link.expires_at),

@@ -31,13 +31,16 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
     platform.anonymous().enrol(&of_ada, "Ada", PASSWORD).await;
     let (status, page) = enter("eve@pupils.example").await;
     assert!(status == 403 && page.contains("no places left"), "{page}");
-    let (status, page) = visitor.open(&platform.link_mailed_to("bob@pupils.example").await).await;
+    let of_bob = platform.link_mailed_to("bob@pupils.example").await;
+    let (status, page) = visitor.submit(&format!("{of_bob}/renew"), &[]).await;
     assert!(status == 410 && page.contains("no places left"), "{page}");
     assert_eq!(visitor.submit(&url[..url.len() - 1], &[]).await.0, 404);
 
-    let pending =
-        format!("/api/organisation-invitations?organisation_id={school}&status=pending&view=full");
-    assert_eq!(owner.get(&pending).await.expect(200)["invitations"][0]["join_link_id"], id);
+    let accepted =
+        format!("/api/organisation-invitations?organisation_id={school}&status=accepted&view=full");
+    let accepted = owner.get(&accepted).await.expect(200);
+    let invitations = accepted["invitations"].as_array().expect("a list");
+    assert!(invitations.iter().any(|invitation| invitation["join_link_id"] == id));
     assert_eq!(
         owner.get(&format!("/api/join-links/{id}")).await.expect(200)["obstacle"],
         "JOIN_LINK_FULL"
@@ -57,12 +60,13 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
     assert!(created.contains("0 of 9") && created.contains("/join/"), "{created}");
     assert!(run("list --organisation Oakwood").await.contains(url));
     assert!(run(&format!("revoke {id} --revoke-invitations")).await.contains("revoked"));
-    assert_eq!(owner.get(&pending).await.expect(200)["invitations"], json!([]));
 
     let listed = owner.get(&links).await.expect(200);
-    let newest = listed["join_links"][0]["id"].as_str().expect("an id");
-    let revoked = owner
-        .post(&format!("/api/join-links/{newest}/revoke?revoke_invitations=true"), &json!({}))
-        .await;
-    assert_eq!(revoked.expect(200)["status"], "revoked");
+    let newest = &listed["join_links"][0];
+    visitor.submit(newest["url"].as_str().expect("a URL"), &[("email", "eve@staff.example")]).await;
+    let path = format!("/api/join-links/{}", newest["id"].as_str().expect("an id"));
+    assert_eq!(owner.get(&path).await.expect(200)["pending_count"], 1);
+    let wish = json!({ "revoke_invitations": true });
+    let revoked = owner.post(&format!("{path}/revoke"), &wish).await.expect(200);
+    assert!(revoked["status"] == "revoked" && revoked["pending_count"] == 0, "{revoked}");
 }

@@ -77,6 +77,7 @@ pub(crate) async fn accept(
         return finish(service, change, found).await;
     };
     call.set_organisation(found.organisation_id);
+    join_links::expire_if_full(&change, found.join_link_id).await?;
     require_mailbox(service, &change, &found, &link_token, account.as_ref()).await?;
     // A demotion of the inviter happens before this transaction or after it.
     let inviter =

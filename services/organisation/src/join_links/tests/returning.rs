@@ -44,14 +44,28 @@ async fn a_removed_or_suspended_account_needs_a_personal_invitation(test_infra: 
         user_id: suspended.id.to_string(),
         ..Default::default()
     };
+    owner.memberships().suspend_membership(request.clone()).await.unwrap();
+    let resumed = fixture.member("resumed@school.example", root, &["user"]).await;
+    let request = SuspendMembershipRequest { user_id: resumed.id.to_string(), ..request };
     owner.memberships().suspend_membership(request).await.unwrap();
+    let request = ResumeMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: resumed.id.to_string(),
+        ..Default::default()
+    };
+    owner.memberships().resume_membership(request).await.unwrap();
     let other_school = fixture.organisation(owner, "other", root).await;
     let beside = fixture.member("beside@school.example", &other_school, &["user"]).await;
     scene.remove(&beside, &other_school).await;
 
+    // A suspension counts even without its fact.
+    let key = (suspended.id, root.parse::<Uuid>().unwrap(), "member_excluded".to_owned());
+    let deleted = fact::Entity::delete_by_id(key).exec(fixture.service.database.write()).await;
+    assert_eq!(deleted.unwrap().rows_affected, 1);
+
     // The link is newer than all these decisions.
     let link = scene.link().await;
-    for person in [&removed, &above, &suspended] {
+    for person in [&removed, &above, &suspended, &resumed] {
         scene.is_ignored(&link, &person.email).await;
     }
     scene.join(&link, &beside.email).await;

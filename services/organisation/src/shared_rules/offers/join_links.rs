@@ -14,7 +14,7 @@ use crate::{
         organisation,
     },
     error::Error,
-    foundation::{change::Change, facts, grants::Member},
+    foundation::{change::Change, facts, grants::Member, writers::Update},
 };
 
 /// Longest lifetime of an invitation from a join link.
@@ -52,6 +52,22 @@ pub(crate) async fn require_to_send(
     let link = join_link::active(now).filter(join_link::Column::Id.eq(id));
     link.one(connection).await?.ok_or(Error::JoinLinkEnded)?;
     require_no_return(connection, offer, now).await
+}
+
+/// Lets the pending invitations of a locked link expire if it is full. Otherwise they would be in the way of others.
+pub(crate) async fn expire_if_full(change: &Change<'_>, link: Option<Uuid>) -> Result<(), DbErr> {
+    use invitation::{Column, State};
+    let Some(id) = link else { return Ok(()) };
+    let link = join_link::Entity::find_by_id(id).one(change.connection()).await?;
+    let uses = join_link::count_uses(change, &[id], &[]).await?.remove(&id).unwrap_or_default();
+    if link.is_some_and(|link| link.is_full(uses)) {
+        Update::new(invitation::Entity, Column::JoinLinkId.eq(id), change.now)
+            .set(Column::ExpiresAt, change.now)
+            .filter(Column::State.eq(State::Pending))
+            .exec(change)
+            .await?;
+    }
+    Ok(())
 }
 
 /// The links of some invitations that still exist, each with the uses by its other invitations.

@@ -329,24 +329,25 @@ async fn of_newcomer(case: &mut Case, reason: Reason) {
     }
 }
 
-/// Somebody else takes the only use of the link.
+/// The role of the link becomes administrative.
 async fn of_join_link(case: &mut Case) {
-    let platform = &case.scene.platform;
     let school = &case.scene.school;
+    let roles = format!("/api/organisations/{}/roles", case.scene.trust);
+    let role =
+        json!({ "key": "pupil", "display_name": "Pupil", "permissions": ["organisations.read"] });
+    let role = text(&case.scene.owner.post(&roles, &role).await.expect(201)["id"]);
     let wish = json!({
-        "allowed_domains": [TOM.split_once('@').expect("an address").1, "pupils.example"],
+        "allowed_domains": [TOM.split_once('@').expect("an address").1],
+        "roles": ["pupil"],
         "application_id": case.application.id,
         "application_roles": ["user"],
-        "max_uses": 1,
     });
     let links = format!("/api/organisations/{school}/join-links");
     let url = text(&case.admin.post(&links, &wish).await.expect(201)["url"]);
-    for email in [TOM, "ada@pupils.example"] {
-        platform.anonymous().submit(&url, &[("email", email)]).await;
-    }
+    case.scene.platform.anonymous().submit(&url, &[("email", TOM)]).await;
     case.link("/invitations/", 1).await;
-    let of_ada = platform.link_mailed_to("ada@pupils.example").await;
-    platform.anonymous().enrol(&of_ada, "Ada", PASSWORD).await;
+    let more = json!({ "permissions": ["organisations.read", "members.read", "members.remove"] });
+    case.scene.owner.patch(&format!("/api/roles/{role}"), &more).await.expect(200);
     let stuck = case.is_stuck(JoinLinkUnusable, ADMIN, "no longer lets the person in").await;
     let list = format!("/organisations/{school}/invitations");
     assert!(case.admin_sees(&list, "on hold: join link").await);
