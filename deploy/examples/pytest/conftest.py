@@ -1,9 +1,13 @@
 import json
 import os
+import secrets
 import subprocess
 import time
+from base64 import urlsafe_b64encode
+from hashlib import sha256
 from pathlib import Path
-from urllib.request import Request, urlopen
+from urllib.parse import parse_qsl, urlencode, urlsplit
+from urllib.request import HTTPCookieProcessor, HTTPErrorProcessor, Request, build_opener, urlopen
 
 import pytest
 
@@ -14,6 +18,13 @@ def wait_for(find):
         assert time.monotonic() < deadline, "timed out"
         time.sleep(0.1)
     return found
+
+
+class KeepResponse(HTTPErrorProcessor):
+    """Returns redirects and errors as they are."""
+
+    def http_response(self, request, response):
+        return response
 
 
 class Usher:
@@ -28,6 +39,29 @@ class Usher:
         data = None if body is None else json.dumps(body).encode()
         with urlopen(Request(f"{self.url}/api{path}", data, headers), timeout=30) as response:
             return json.load(response)
+
+    def tokens(self, email, password, client_id, redirect_uri, client_secret=None, scope="openid", **parameters):
+        """Signs a user in to an application, and returns `access_token`, `id_token` and `refresh_token`."""
+        opener = build_opener(HTTPCookieProcessor, KeepResponse)
+
+        def post(path, status, **form):
+            with opener.open(self.url + path, urlencode(form).encode(), timeout=30) as response:
+                body = response.read().decode()
+            assert response.status == status, f"{path} answered {response.status}: {body}"
+            return response.headers["location"] or json.loads(body)
+
+        client = {"client_id": client_id, "redirect_uri": redirect_uri}
+        verifier = secrets.token_urlsafe()
+        challenge = urlsafe_b64encode(sha256(verifier.encode()).digest()).rstrip(b"=")
+        post("/sign-in", 303, email=email, password=password)
+        # `confirmed` gives the user's consent, where Usher would ask for it.
+        back = post("/oauth2/authorize", 303, response_type="code", scope=scope, confirmed="yes",
+                    code_challenge=challenge, code_challenge_method="S256", **client, **parameters)
+        code = dict(parse_qsl(urlsplit(back).query)).get("code")
+        assert code, f"no code in {back}"
+        if client_secret:
+            client["client_secret"] = client_secret
+        return post("/oauth2/token", 200, grant_type="authorization_code", code=code, code_verifier=verifier, **client)
 
     def email_to(self, address):
         """Waits for the newest email, with `id`, `to`, `from`, `subject`, `text`, `html` and `received_at`."""

@@ -10,7 +10,7 @@ use super::root;
 #[ignore = "needs Python, pytest: cargo xtask test"]
 async fn the_pytest_example_passes() {
     let folder = tempfile::tempdir().unwrap();
-    for name in ["fixtures.toml", "conftest.py", "test_invitations.py"] {
+    for name in ["fixtures.toml", "conftest.py", "test_invitations.py", "test_sign_in.py"] {
         let example = root().join("deploy/examples/pytest").join(name);
         fs::copy(example, folder.path().join(name)).unwrap();
     }
