@@ -57,6 +57,40 @@ async fn signing_out_at_oauth2_proxy_ends_the_session_at_usher() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, oauth2-proxy: cargo xtask test --all"]
+async fn oauth2_proxy_signs_out_a_person_whose_access_is_withdrawn() {
+    let company = Company::start().await;
+    // Before 7.15.2, the proxy ignores a refused refresh until its cookie or the token expires.
+    // Its check of the nonce, which the manual does not turn on, would hide that.
+    let flags = ["--cookie-refresh=1s", "--cookie-expire=20s", "--insecure-oidc-skip-nonce=true"];
+    let proxy = Proxy::start_with(&company, &flags).await;
+    let ada = company.add_member("ada@example.com").await;
+    company.give_new_role(&proxy.id, &ada, "reviewer").await;
+    company.give_new_role(&proxy.id, &ada, "editor").await;
+    let browser = proxy.sign_in("ada@example.com").await;
+    browser.sees(SITE).await;
+
+    // This page starts no sign-in, so only a refresh can bring her second role there.
+    let access =
+        format!("/api/organisations/{}/applications/{}/access/{ada}", company.id, proxy.id);
+    company.owner.put(&access, &json!({ "roles": ["editor", "reviewer"] })).await.expect(200);
+    eventually("the proxy refreshes her session", async || {
+        browser.open(&format!("{}/oauth2/userinfo", proxy.url)).await;
+        browser.text().await.contains("reviewer").then_some(())
+    })
+    .await;
+
+    company.owner.delete(&access).await.expect(204);
+    eventually("the proxy ends her session", async || {
+        browser.open(&proxy.url).await;
+        (!browser.text().await.contains(SITE)).then_some(())
+    })
+    .await;
+    browser.arrives_at(&company.owner.url("/oauth2/authorize")).await;
+    browser.sees("You have no access to Wiki").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs oauth2-proxy: cargo xtask test --all"]
 async fn oauth2_proxy_admits_a_service_account_with_the_allowed_role() {
     let company = Company::start().await;
@@ -95,6 +129,11 @@ struct Proxy {
 
 impl Proxy {
     async fn start(company: &Company) -> Self {
+        Self::start_with(company, &[]).await
+    }
+
+    /// Starts a proxy with further flags, which override the usual ones.
+    async fn start_with(company: &Company, flags: &[&str]) -> Self {
         let address = free_address();
         // Usher is at 127.0.0.1, so for browsers this is another site, as in production.
         let url = format!("http://{}", address.replace("127.0.0.1", "localhost"));
@@ -119,6 +158,7 @@ impl Proxy {
                 "--email-domain=*",
                 "--oidc-groups-claim=roles",
                 "--allowed-group=editor",
+                "--cookie-refresh=1m",
                 "--skip-jwt-bearer-tokens",
                 "--bearer-token-login-fallback=false",
                 &format!("--backend-logout-url={issuer}/oauth2/logout?id_token_hint={{id_token}}"),
@@ -131,6 +171,7 @@ impl Proxy {
                 "--cookie-secure=false",
                 "--cookie-secret=a secret with exactly 32 letters",
             ])
+            .args(flags)
             .stdin(Stdio::null())
             // Errors go to the other output.
             .stdout(Stdio::null())
