@@ -4,21 +4,29 @@ use crate::Malformed;
 
 /// Characters in the key of an application's permission.
 const MAX_KEY_LENGTH: usize = 64;
+const SEPARATORS: [char; 2] = ['.', ':'];
 
-/// Parses the key of an application's permission, such as `people.read`.
+/// Parses the key of an application's permission, such as `people.read`, `read:bills` or `Files.Read.All`.
 ///
 /// # Errors
 ///
-/// Fails unless the text is a noun, a dot and a verb, in lower case.
+/// Fails unless the text has at least two words, with a dot or a colon between them. So no standard scope is one.
 pub fn parse_application_permission(text: &str) -> Result<&str, Malformed> {
     let is_word = |word: &str| {
-        let fits = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-' || b == b'_';
+        let fits = |b: u8| b.is_ascii_alphanumeric() || b == b'-' || b == b'_';
         !word.is_empty() && word.bytes().all(fits)
     };
-    let is_key = text.split_once('.').is_some_and(|(noun, verb)| is_word(noun) && is_word(verb));
+    let is_key = text.contains(SEPARATORS) && text.split(SEPARATORS).all(is_word);
     let expected = Malformed(
-        "a noun, a dot and a verb, such as people.read: at most 64 lower-case letters, digits, \
+        "words with dots or colons between them, such as people.read or read:people: at most 64 letters, digits, \
          hyphens and underscores",
     );
     if text.len() <= MAX_KEY_LENGTH && is_key { Ok(text) } else { Err(expected) }
+}
+
+/// Returns true for a permission in the only spelling of releases up to 0.5.0: a noun, a dot and a verb, in lower case.
+pub fn is_plain_permission(text: &str) -> bool {
+    parse_application_permission(text).is_ok()
+        && text.matches(SEPARATORS).eq(["."])
+        && !text.bytes().any(|b| b.is_ascii_uppercase())
 }

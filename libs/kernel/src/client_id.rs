@@ -12,6 +12,12 @@ pub const OWN_AUDIENCE: &str = "usher";
 /// The `grant_type` by which an API gets a token for another audience (RFC 8693, 2.1).
 pub const TOKEN_EXCHANGE_GRANT: &str = "urn:ietf:params:oauth:grant-type:token-exchange";
 
+/// The `grant_type` of a program whose user signs in on another device (RFC 8628, 3.4).
+pub const DEVICE_GRANT: &str = "urn:ietf:params:oauth:grant-type:device_code";
+
+/// The gateway's page that takes the place of the redirect URL in the device grant.
+pub const DEVICE_ANSWER_PATH: &str = "/device/answer";
+
 /// Characters in a chosen client ID.
 const MAX_CLIENT_ID_LENGTH: usize = 100;
 

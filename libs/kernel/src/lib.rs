@@ -29,11 +29,13 @@ mod search;
 mod strength;
 mod time_zone;
 
-pub use application_permission::parse_application_permission;
+pub use application_permission::{is_plain_permission, parse_application_permission};
 pub use attributes::{AttributeError, Attributes};
 pub use audit_action::AuditAction;
 pub use audit_detail::{AuditDetail, AuditReason, DetailKind};
-pub use client_id::{OWN_AUDIENCE, TOKEN_EXCHANGE_GRANT, parse_client_id};
+pub use client_id::{
+    DEVICE_ANSWER_PATH, DEVICE_GRANT, OWN_AUDIENCE, TOKEN_EXCHANGE_GRANT, parse_client_id,
+};
 pub use clock::{Clock, ManualClock, Time};
 pub use colour::Colour;
 pub use digits::{ascii_digits, normalise_code};

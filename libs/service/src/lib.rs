@@ -49,6 +49,7 @@ pub use settings::{
 pub use telemetry::collector::Collector;
 pub use telemetry::dependency_metrics::MAIL_QUEUES;
 pub use telemetry::metrics::{Counter, Gauge, Seconds};
+pub use telemetry::security_log::SecurityLog;
 pub use telemetry::{Telemetry, current_traceparent};
 pub use tls::tls_client;
 

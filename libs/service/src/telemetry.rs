@@ -3,6 +3,7 @@
 pub(crate) mod collector;
 pub(crate) mod dependency_metrics;
 pub(crate) mod metrics;
+pub(crate) mod security_log;
 
 use std::{
     collections::HashMap,

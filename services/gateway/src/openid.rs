@@ -8,13 +8,14 @@
 //! |---|---|
 //! | `discovery`, `keys` | documents that applications read once in a while |
 //! | `authorise`, `logout` | endpoints to which applications send people |
-//! | `token`, `user_info`, `introspect`, `revoke` | endpoints that applications call |
+//! | `token`, `device`, `user_info`, `introspect`, `revoke` | endpoints that applications call |
 //! | `front_channel`, `client` | readers for requests |
 //! | `sites` | access for pages of other sites |
 
 mod authorise;
 mod client;
 mod consent;
+mod device;
 mod discovery;
 mod front_channel;
 mod introspect;
@@ -54,6 +55,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
             .route(authorisation::PATH, get_post(authorise::authorise, authorise::authorise))
             .route(logout::PATH, get_post(logout::sign_out, logout::sign_out))
             .route("/oauth2/token", post(token::issue))
+            .route(device::PATH, post(device::start))
             .route("/oauth2/userinfo", get_post(user_info::show, user_info::show))
             .route("/oauth2/introspect", post(introspect::introspect))
             .route("/oauth2/revoke", post(revoke::revoke))

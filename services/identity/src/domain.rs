@@ -4,6 +4,7 @@ pub(crate) mod account_matching;
 pub(crate) mod client_scope;
 pub(crate) mod etag;
 pub(crate) mod exact_redirect_urls;
+pub(crate) mod grant_refusal;
 pub(crate) mod identifiers;
 pub(crate) mod issuer;
 pub(crate) mod mfa_reset_periods;

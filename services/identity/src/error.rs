@@ -12,6 +12,8 @@ use tonic::{
     Status,
 };
 
+use crate::domain::grant_refusal::GrantRefusal;
+
 /// The reason why a use case was not carried out. The reasons are documented in
 /// `proto/usher/identity/v1/errors.proto`.
 #[derive(Debug)]
@@ -115,9 +117,10 @@ pub(crate) enum Error {
     ClientInvalid,
     ServiceClientInvalid,
     ClientUnauthorised,
+    DeviceGrantOff,
     /// What is wrong with the application or the organisation that a service account wants a token for.
     TargetInvalid(&'static str),
-    GrantInvalid,
+    GrantInvalid(GrantRefusal),
     TokenInvalid,
     /// Too many passwords are being checked. The call can be repeated after this time.
     Busy(Duration),
@@ -217,8 +220,9 @@ impl From<Error> for Status {
             Error::ClientInvalid => plain(Unauthenticated, ErrorReason::ClientInvalid, "the application does not exist, or its client secret is wrong"),
             Error::ServiceClientInvalid => plain(Unauthenticated, ErrorReason::ClientInvalid, "the service account does not exist or is disabled, or its secret is wrong"),
             Error::ClientUnauthorised => plain(PermissionDenied, ErrorReason::ClientUnauthorised, "client_credentials needs the ID and the secret of a service account, not those of an application"),
+            Error::DeviceGrantOff => plain(PermissionDenied, ErrorReason::ClientUnauthorised, "the application may not use the device grant; turn on device_grant in its settings"),
             Error::TargetInvalid(why) => plain(FailedPrecondition, ErrorReason::TargetInvalid, why),
-            Error::GrantInvalid => plain(FailedPrecondition, ErrorReason::GrantInvalid, "the code or refresh token is not valid; the person must sign in again"),
+            Error::GrantInvalid(_) => plain(FailedPrecondition, ErrorReason::GrantInvalid, "the code or refresh token is not valid; the person must sign in again"),
             Error::LinkedIdentityNotFound => plain(NotFound, ErrorReason::LinkedIdentityNotFound, "your account has no such linked identity"),
             Error::SessionNotFound => plain(NotFound, ErrorReason::SessionNotFound, "you have no such session"),
             Error::TokenInvalid => plain(Unauthenticated, ErrorReason::TokenInvalid, "a valid access token is needed"),
@@ -229,6 +233,12 @@ impl From<Error> for Status {
             Error::Peer(status) => unavailable(format_args!("another service answered {:?}", status.code())),
             Error::Internal(what) => internal(what),
         }
+    }
+}
+
+impl From<GrantRefusal> for Error {
+    fn from(cause: GrantRefusal) -> Self {
+        Self::GrantInvalid(cause)
     }
 }
 

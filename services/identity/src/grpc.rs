@@ -121,7 +121,10 @@ service::rpcs! {
         preview_sign_in => openid::preview_sign_in::preview_sign_in;
         check_confirmation => openid::check_confirmation::check_confirmation;
         batch_introspect_tokens => openid::introspect::introspect_batch;
-        #[public] authorise => openid::authorise::authorise(optional_caller());
+        #[public] authorise => openid::authorise::authorise(optional_caller(), peer_ip());
+        #[public] start_device_authorisation => openid::authorise::device_grant::start(ClientNetwork::of(ip_address));
+        find_device_authorisation => openid::authorise::device_grant::find;
+        deny_device_authorisation => openid::authorise::device_grant::deny;
         #[public] issue_tokens => openid::issue_tokens::issue_tokens;
         #[public] get_user_info => openid::get_user_info::get_user_info;
         #[public] introspect_token => openid::introspect::introspect;
@@ -223,6 +226,11 @@ service::rpcs! {
 /// Returns the caller of a public RPC, if it has a valid token and is not an application.
 fn optional_caller<T>(request: &Request<T>) -> Result<Option<Caller>, Error> {
     Ok(Caller::of(request).ok())
+}
+
+/// Returns the address from which the caller has connected.
+fn peer_ip<T>(request: &Request<T>) -> Result<Option<std::net::IpAddr>, Error> {
+    Ok(request.remote_addr().map(|address| address.ip()))
 }
 
 /// Returns the network from which the caller has connected.

@@ -11,7 +11,9 @@ use kernel::{Clock, Duration, SealKey, Time, Uuid};
 use service::{Auth, Claims, Infra, Peers, Signer, VerifyingKey};
 
 use crate::{
-    authentication::{authenticators, passwords::hashing::Hashing, sign_in, sign_in_history},
+    authentication::{
+        authenticators, device_logins, passwords::hashing::Hashing, sign_in, sign_in_history,
+    },
     clients::{openid, service_accounts},
     error::Error,
     sso_and_scim::{directories, scim_provisioning},
@@ -33,10 +35,10 @@ pub(crate) struct Identity {
     pub browser_key: SealKey,
     /// Seals the tokens of the clients with which users have signed in.
     pub program_key: SealKey,
-    /// Seals the codes by which clients get their tokens.
-    pub device_code_key: SealKey,
-    /// Derives the codes that people enter for clients, and their hashes.
-    pub user_code_key: SealKey,
+    /// The keys of the codes with which clients sign in to Usher itself.
+    pub login_keys: device_logins::CodeKeys,
+    /// Those of the device grant. Neither kind of code passes for the other, also in earlier releases.
+    pub device_grant_keys: device_logins::CodeKeys,
     /// Seals emailed links.
     pub link_key: SealKey,
     /// Derives the codes sent by email or SMS.
@@ -63,6 +65,7 @@ pub(crate) struct Identity {
     /// The sign-ins that are not in the database yet.
     pub sign_ins: Arc<sign_in_history::buffer::Buffer>,
     pub sign_in_retention: Duration,
+    pub security_log: Option<service::SecurityLog>,
     pub mfa_answers: sign_in::metrics::AnswerCounter,
     pub scim_requests: scim_provisioning::metrics::RequestCounter,
     pub peers: Peers,
@@ -96,8 +99,14 @@ impl Identity {
             refresh_key: infra.seal_key("refresh-token"),
             browser_key: infra.seal_key("browser"),
             program_key: infra.seal_key("program"),
-            device_code_key: infra.seal_key("device-code"),
-            user_code_key: infra.seal_key("user-code"),
+            login_keys: device_logins::CodeKeys {
+                device: infra.seal_key("device-code"),
+                user: infra.seal_key("user-code"),
+            },
+            device_grant_keys: device_logins::CodeKeys {
+                device: infra.seal_key("client-device-code"),
+                user: infra.seal_key("client-user-code"),
+            },
             link_key: infra.seal_key("challenge"),
             code_key: infra.seal_key("verification-code"),
             challenge_key: infra.seal_key("factor-challenge"),
@@ -114,6 +123,7 @@ impl Identity {
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
             sign_ins: Arc::default(),
             sign_in_retention: infra.settings.sign_in_retention,
+            security_log: infra.settings.security_log.clone(),
             mfa_answers: sign_in::metrics::AnswerCounter::new(),
             scim_requests: scim_provisioning::metrics::RequestCounter::new(),
             peers: infra.peers(NAME)?,

@@ -9,6 +9,7 @@ pub(crate) mod create;
 pub(crate) mod effective_access;
 pub(crate) mod find_access_holders;
 pub(crate) mod find_lost_access;
+pub(crate) mod find_role_permissions;
 pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod get_person_access;

@@ -77,6 +77,7 @@ service::rpcs! {
         check_api_credential_access => application_access::check_credentials::check, ApiCredentialsCheck;
         find_access_holders => applications::find_access_holders::find_access_holders, ApplicationsFindLostAccess;
         find_lost_access => applications::find_lost_access::find_lost_access, ApplicationsFindLostAccess;
+        find_role_permissions => applications::find_role_permissions::find_role_permissions, ApplicationsGetClient;
         book_application => applications::bookings::book::book, ApplicationsBook, [Provisioning];
         cancel_booking => applications::bookings::cancel::cancel, ApplicationsCancelBooking;
         list_bookings => applications::bookings::list::list, ApplicationsListBookings, [Provisioning];

@@ -34,6 +34,7 @@ pub(crate) struct Organisations {
     pub max_depth: i32,
     pub api_credentials_per_root: i32,
     pub allows_join_links: bool,
+    pub security_log: Option<service::SecurityLog>,
     pub link_lifetime: Duration,
     pub request_periods: RequestPeriods,
     /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
@@ -74,6 +75,7 @@ impl Organisations {
             max_depth: i32::try_from(infra.settings.organisation_depth)?,
             api_credentials_per_root: i32::try_from(infra.settings.api_credentials_per_root)?,
             allows_join_links: infra.settings.join_links,
+            security_log: infra.settings.security_log.clone(),
             link_lifetime: infra.settings.invitation_life,
             request_periods: RequestPeriods {
                 overdue: Duration::days(infra.settings.access_request_overdue_days),

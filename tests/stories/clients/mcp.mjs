@@ -1,4 +1,4 @@
-// An assistant that calls an MCP server with the official SDK. It knows only its client ID and the server's URL.
+// An assistant that calls an MCP server with the official SDK. It knows only its own URLs and the server's.
 //
 // It runs after the code of docs/integrate/mcp.md, in the same module, and with the same replacement of URLs.
 
@@ -14,7 +14,9 @@ const saved = {};
 const authProvider = {
     redirectUrl,
     clientMetadata: { redirect_uris: [redirectUrl], grant_types: ['authorization_code', 'refresh_token'] },
-    clientInformation: () => ({ client_id: 'assistant' }),
+    clientMetadataUrl: 'https://assistant.example/client.json',
+    clientInformation: () => saved.client,
+    saveClientInformation: client => (saved.client = client),
     tokens: () => saved.tokens,
     saveTokens: tokens => (saved.tokens = tokens),
     codeVerifier: () => saved.verifier,

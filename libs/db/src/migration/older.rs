@@ -31,6 +31,10 @@ pub enum Feature {
     DefaultApplication,
     /// Join links. 0.5.0 would keep a link after a move, and renew its invitations after its end.
     JoinLinks,
+    /// An application's `device_grant` and `access_from_api`. 0.5.0 would refuse those sign-ins.
+    ClientGrants,
+    /// Permissions such as `read:bills`, which 0.5.0 would ignore in `scope`, and so not narrow the token.
+    PermissionSpellings,
 }
 
 impl Feature {
@@ -43,7 +47,9 @@ impl Feature {
             | Self::ProviderRequests
             | Self::OfferVariables
             | Self::DefaultApplication
-            | Self::JoinLinks => Version(0, 6),
+            | Self::JoinLinks
+            | Self::ClientGrants
+            | Self::PermissionSpellings => Version(0, 6),
         }
     }
 }

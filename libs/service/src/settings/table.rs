@@ -19,7 +19,7 @@ use lettre::Address;
 use secrecy::SecretString;
 
 use super::{Environment, LogFormat, ProcessKind, StatusTarget, parse::*, reader::Reader};
-use crate::Proxy;
+use crate::{Proxy, SecurityLog};
 use ProcessKind::{AllInOne, Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
 use mail::{BounceWebhook, DkimKey, MailRate, MailUrl, ReturnTag, SmsUrl};
 
@@ -275,6 +275,9 @@ settings! {
     log_filter: String = |it| it.parse(parse_filter);
         plain("tracing directives such as info,organisation=debug", "info,lapin=error", ALL),
         "Log level, overall and for each module";
+    security_log: Option<SecurityLog> = |it| it.optional(SecurityLog::from_str);
+        plain("stdout, or the absolute path of a file", "", &[Identity, Organisation]),
+        "Writes a JSON line for each sign-in, failure and audit record, for a SIEM. Erasure cannot reach these lines";
     otlp_endpoint: Option<String> = |it| it.optional(parse_origin);
         plain("http://HOST:4317 or https://HOST:4317", "", ALL),
         "OpenTelemetry collector for traces (OTLP over gRPC). Without it, OTEL_EXPORTER_OTLP_ENDPOINT applies, or no traces are exported";

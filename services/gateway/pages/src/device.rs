@@ -1,20 +1,31 @@
 //! The page on which a person approves the device sign-in of a client, such as `usher login`.
 //!
+//! The code of an application leads on to the usual authorisation, which asks for consent.
+//!
 //! Opening the page changes nothing, even if the link contains the code. Only the buttons do.
 
 use api::identity::v1::{
-    ApproveDeviceLoginRequest, DenyDeviceLoginRequest, DeviceLogin, GetDeviceLoginRequest,
+    ApproveDeviceLoginRequest, DenyDeviceAuthorisationRequest, DenyDeviceLoginRequest, DeviceLogin,
+    FindDeviceAuthorisationRequest, GetDeviceLoginRequest,
 };
 use askama::Template;
-use axum::{Router, extract::State, http::StatusCode, response::Response};
+use axum::{
+    Router,
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
+};
 use gateway_web::{
     FormErrors, SignedIn, Submitted,
     form_rejection::{FormRejection, show_again},
     http::{
-        clients::Gateway, input::Query, problem::Problem, routing::get_post, timestamp::moment,
+        clients::Gateway,
+        input::Query,
+        problem::Problem,
+        routing::{get_post, post},
     },
-    language,
     notice::notice,
+    openid::authorisation::device_path,
     page, translate,
 };
 use service::Auth;
@@ -22,7 +33,9 @@ use service::Auth;
 use crate::form_messages;
 
 pub(crate) fn routes() -> Router<Gateway> {
-    Router::new().route("/device", get_post(show, decide))
+    Router::new()
+        .route("/device", get_post(show, decide))
+        .route(kernel::DEVICE_ANSWER_PATH, post(deny_application))
 }
 
 /// The form for the code.
@@ -41,15 +54,11 @@ struct Approve {
 }
 
 impl Approve {
-    fn device(&self) -> String {
+    fn program(&self) -> String {
         match &*self.login.device_name {
             "" => translate("device-unknown"),
             name => name.to_owned(),
         }
-    }
-
-    fn started_at(&self) -> String {
-        moment(self.login.created_at).map(|at| language::date_and_time(&at)).unwrap_or_default()
     }
 }
 
@@ -100,8 +109,38 @@ async fn decide(
     }
 }
 
-/// Shows the client that has a code.
+/// `POST /device/answer`: denies the device grant of an application. The authorisation posts its errors here.
+async fn deny_application(
+    State(gateway): State<Gateway>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let code = form.text("state");
+    let request = DenyDeviceAuthorisationRequest { user_code: code.to_owned() };
+    match gateway.open_id(person).deny_device_authorisation(request).await {
+        Ok(_) => Ok(notice(StatusCode::OK, "device-denied", Some("/"))),
+        Err(status) => refused(code, status.into()),
+    }
+}
+
+/// Shows the client that has a code, or leads to the authorisation of its application (303).
 async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response, Problem> {
+    let request = FindDeviceAuthorisationRequest { user_code: code.to_owned() };
+    match gateway
+        .open_id(person.clone())
+        .find_device_authorisation(request)
+        .await
+        .map(tonic::Response::into_inner)
+    {
+        Ok(found) if !found.client_id.is_empty() => {
+            let path = device_path(&gateway.public_url, &found.client_id, &found.user_code);
+            return Ok(Redirect::to(&path).into_response());
+        }
+        // An identity service of 0.5.0 has only the codes of `usher login`.
+        Err(status) if status.code() != tonic::Code::Unimplemented => {
+            return refused(code, status.into());
+        }
+        _ => {}
+    }
     let request = GetDeviceLoginRequest { user_code: code.to_owned() };
     match gateway.device_logins(person.clone()).get_device_login(request).await {
         Ok(answer) => {

@@ -8,14 +8,17 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
+    http::{
+        clients::Gateway, problem::Problem, security_headers::allow_redirects, visitor::Visitor,
+    },
     just_joined, language,
+    notice::notice,
     offer::Offer,
     openid::{
         Refusal,
         authorisation::{PATH, SINCE, prompts, to_request},
         client_error_page::refuse,
-        follow_appearance, invitations_for,
+        follow_appearance, invitations_for, needed_application,
         parameters::Parameters,
         reply::{ClientRedirect, RESPONSE_MODES, Reply},
     },
@@ -58,18 +61,28 @@ struct NoAccess {
 /// unknown.
 pub(super) async fn authorise(
     State(gateway): State<Gateway>,
+    visitor: Visitor,
     FrontChannelRequest { person, parameters, confirmed }: FrontChannelRequest,
 ) -> Result<Response, Problem> {
     language::follow_application(parameters.text("ui_locales"));
-    let request = AuthoriseRequest { confirmed, ..to_request(&parameters) };
+    let request = AuthoriseRequest { confirmed, ip_address: visitor.ip, ..to_request(&parameters) };
     let client_error = find_client_error(&parameters, &request);
     // After a client error, and before the person has chosen an account, the call must not create a code.
     let is_ready = client_error.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
     let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
     let answer = match gateway.open_id(caller.clone()).authorise(request).await {
         Ok(answer) => answer.into_inner(),
-        Err(status) => return refuse(status.into(), &parameters),
+        Err(status) => {
+            let problem = Problem::from(status);
+            if problem.reason() == api::Reason::ApplicationNotFound {
+                // The page says whom to ask at the platform.
+                follow_appearance(&gateway, "").await;
+            }
+            return refuse(problem, &parameters);
+        }
     };
+    let application_id = parameters.application_id();
+    let (needed_id, needed_name) = needed_application(&application_id, &answer);
     let application = answer.application_display_name;
     let reply =
         Reply { application: &application, request: &parameters, issuer: &gateway.public_url };
@@ -77,7 +90,6 @@ pub(super) async fn authorise(
     if let Some(client_error) = client_error {
         return Ok(reply.refuse("invalid_request", client_error));
     }
-    let application_id = parameters.application_id();
     let question = match answer.next.ok_or_else(Problem::internal)? {
         Next::Code(code) => {
             let back = reply.send(&[("code", &code)]);
@@ -85,6 +97,7 @@ pub(super) async fn authorise(
             let is_silent = prompts(&parameters, "none");
             return Ok(if is_silent { back } else { just_joined::forget(&gateway, back) });
         }
+        Next::DeviceApproved(_) => notice(StatusCode::OK, "device-approved", Some("/account")),
         Next::Error(AuthorisationError { error, description }) => {
             return Ok(reply.refuse(&error, &description));
         }
@@ -99,18 +112,18 @@ pub(super) async fn authorise(
             let ask = utf8_percent_encode(&next, NON_ALPHANUMERIC);
             let ask = format!("/requests/application?next={ask}");
             let invitations = match next.len() <= MAX_RETURN_PATH_BYTES {
-                true => invitations_for(&gateway, &caller, &next).await,
+                true => invitations_for(&gateway, &caller, &needed_id, &next).await,
                 false => Vec::new(),
             };
             // Another invitation makes the person a member, but may not open this application.
-            let is_invited = invitations.iter().any(|it| it.application_id == application_id);
-            let refusal = Refusal::read(&gateway, &caller, &application_id, &next).await;
+            let is_invited = invitations.iter().any(|it| it.application_id == needed_id);
+            let refusal = Refusal::read(&gateway, &caller, &needed_id, &next).await;
             let heading = match (is_invited, refusal.is_withdrawn) {
                 (true, _) => "access-invitation",
                 (false, true) => "openid-access-withdrawn",
                 (false, false) => "openid-access",
             };
-            let heading = translate_with(heading, "application", &application);
+            let heading = translate_with(heading, "application", &needed_name);
             let content =
                 NoAccess { heading, next, invitations, refusal, ask, redirect: reply.deny() };
             match content.invitations.is_empty() && content.refusal.grantable_at.is_empty() {

@@ -1,6 +1,6 @@
 //! The page on which a person agrees to an application's request.
 
-use api::identity::v1::ConfirmationNeeded;
+use api::identity::v1::{ConfirmationNeeded, DeviceLogin};
 use askama::Template;
 use gateway_web::{
     openid::reply::{ClientRedirect, Reply},
@@ -26,6 +26,8 @@ pub(super) struct Consent {
     permissions: Vec<String>,
     /// The sentence that says who gets the code.
     destination: String,
+    /// The request of a device, which gets the tokens without a redirect.
+    login: Option<DeviceLogin>,
     /// The request that the person confirms.
     fields: Vec<(String, String)>,
     redirect: ClientRedirect,
@@ -33,7 +35,8 @@ pub(super) struct Consent {
 
 impl Consent {
     pub(super) fn new(needed: ConfirmationNeeded, reply: &Reply<'_>) -> Self {
-        let ConfirmationNeeded { uses_api, scope, permissions, api_display_names } = needed;
+        let ConfirmationNeeded { uses_api, scope, permissions, api_display_names, device_login } =
+            needed;
         Self {
             application: reply.application.to_owned(),
             reads_profile: uses_api
@@ -43,10 +46,15 @@ impl Consent {
             is_offline: scope.split(' ').any(|it| it == "offline_access"),
             apis: api_display_names.join(", "),
             permissions,
+            login: device_login,
             destination: describe_destination(reply.request.text("redirect_uri")),
             fields: reply.request.pairs().to_vec(),
             redirect: reply.deny(),
         }
+    }
+
+    fn program(&self) -> &str {
+        &self.application
     }
 
     fn heading(&self) -> String {

@@ -19,6 +19,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "issuer": issuer,
         "authorization_endpoint": at(authorisation::PATH),
         "token_endpoint": at("/oauth2/token"),
+        "device_authorization_endpoint": at(super::device::PATH),
         "userinfo_endpoint": at("/oauth2/userinfo"),
         "jwks_uri": at("/oauth2/keys"),
         "introspection_endpoint": at("/oauth2/introspect"),
@@ -28,12 +29,13 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "claims_supported": [
             "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "amr", "sid", "organisation_id",
             "name", "given_name", "family_name", "locale", "updated_at", "email", "email_verified", "phone_number",
-            "phone_number_verified", "preferred_username", "roles", "organisations",
+            "phone_number_verified", "preferred_username", "zoneinfo", "roles", "organisations",
         ],
         "response_types_supported": ["code"],
         "response_modes_supported": RESPONSE_MODES,
         "grant_types_supported": [
             "authorization_code", "refresh_token", "client_credentials", kernel::TOKEN_EXCHANGE_GRANT,
+            kernel::DEVICE_GRANT,
         ],
         "subject_types_supported": ["public"],
         "acr_values_supported": kernel::Strength::ALL.map(kernel::Strength::acr),
@@ -47,6 +49,8 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "backchannel_logout_supported": true,
         "backchannel_logout_session_supported": true,
         "claims_parameter_supported": true,
+        // Such a URL works as a client ID once it is registered. Usher never fetches the document.
+        "client_id_metadata_document_supported": true,
         "prompt_values_supported": ["none", "login", "consent", "select_account"],
         "request_parameter_supported": false,
         "request_uri_parameter_supported": false,

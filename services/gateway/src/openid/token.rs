@@ -1,4 +1,4 @@
-use api::identity::v1::{IssueTokensRequest, IssueTokensResponse, TokenTarget};
+use api::identity::v1::{DeviceLoginState, IssueTokensRequest, IssueTokensResponse, TokenTarget};
 use axum::{
     Json,
     extract::State,
@@ -9,7 +9,7 @@ use gateway_web::{
     http::clients::Gateway,
     openid::{error::OAuthError, parameters::Parameters},
 };
-use kernel::TOKEN_EXCHANGE_GRANT;
+use kernel::{DEVICE_GRANT, TOKEN_EXCHANGE_GRANT};
 use serde::Serialize;
 use service::Auth;
 
@@ -57,7 +57,10 @@ pub(super) async fn issue(
     let text = |name: &str| parameters.text(name).to_owned();
     let mut resources = parameters.texts("resource");
     if resources.len() > 1 {
-        return Err(OAuthError::invalid_target("A token is for one API. Send one resource."));
+        return Err(OAuthError::named(
+            "invalid_target",
+            "A token is for one API. Send one resource.",
+        ));
     }
     let request = IssueTokensRequest {
         client_id: client.id,
@@ -69,6 +72,7 @@ pub(super) async fn issue(
         code_verifier: text("code_verifier"),
         refresh_token: text("refresh_token"),
         subject_token: text("subject_token"),
+        device_code: text("device_code"),
         scope: text("scope"),
         target: Some(TokenTarget {
             resource: resources.pop().unwrap_or_default(),
@@ -80,6 +84,7 @@ pub(super) async fn issue(
     let mistake = match &*request.grant_type {
         "" => "The parameter grant_type is missing.",
         "authorization_code" if request.code.is_empty() => "The parameter code is missing.",
+        DEVICE_GRANT if request.device_code.is_empty() => "The parameter device_code is missing.",
         "refresh_token" if request.refresh_token.is_empty() => {
             "The parameter refresh_token is missing."
         }
@@ -109,8 +114,16 @@ pub(super) async fn issue(
     }
     let issued_token_type = (request.grant_type == TOKEN_EXCHANGE_GRANT).then_some(ACCESS_TOKEN);
     let answer = gateway.open_id(Auth::Anonymous).issue_tokens(request).await?.into_inner();
-    let IssueTokensResponse { access_token, expires_in, refresh_token, id_token, scope, sid } =
-        answer;
+    require_approved(answer.device_state())?;
+    let IssueTokensResponse {
+        access_token,
+        expires_in,
+        refresh_token,
+        id_token,
+        scope,
+        sid,
+        device_state: _,
+    } = answer;
     let expires_in = expires_in.map_or(0, |life| life.seconds);
     let token_type = "Bearer";
     let tokens = Tokens {
@@ -125,4 +138,16 @@ pub(super) async fn issue(
     };
     // `Cache-Control` is the same for all responses.
     Ok(([(PRAGMA, "no-cache")], Json(tokens)))
+}
+
+/// Returns the error for a device that gets no tokens, or none yet (RFC 8628, section 3.5).
+fn require_approved(state: DeviceLoginState) -> Result<(), OAuthError> {
+    let (error, description) = match state {
+        DeviceLoginState::Unspecified | DeviceLoginState::Approved => return Ok(()),
+        DeviceLoginState::Pending => ("authorization_pending", "The person has not decided yet."),
+        DeviceLoginState::SlowDown => ("slow_down", "Add five seconds to the interval."),
+        DeviceLoginState::Denied => ("access_denied", "The person has refused, or has no access."),
+        DeviceLoginState::Expired => ("expired_token", "The device code has expired. Start again."),
+    };
+    Err(OAuthError::named(error, description))
 }

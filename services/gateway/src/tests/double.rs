@@ -395,9 +395,9 @@ impl Double {
     /// Sets what follows the request of the application Payroll to sign a person in.
     pub fn authorisation_is(&self, next: identity::authorise_response::Next) {
         self.world.0.lock().unwrap().authorisation = identity::AuthoriseResponse {
-            has_registration: false,
             application_display_name: "Payroll".to_owned(),
             next: Some(next),
+            ..Default::default()
         };
     }
 

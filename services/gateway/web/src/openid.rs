@@ -11,6 +11,6 @@ pub mod user_info;
 
 pub use application::{
     Application, application_of, follow_appearance, follow_help, invitations_for,
-    require_application,
+    needed_application, require_application,
 };
 pub use refusal::Refusal;

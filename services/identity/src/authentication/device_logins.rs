@@ -1,4 +1,6 @@
 //! Device logins: a command line client signs a person in, who approves it in a browser (after RFC 8628).
+//!
+//! The device grant of applications shares the rows and the limits, but has other [`CodeKeys`].
 
 pub(crate) mod approve;
 pub(crate) mod deny;
@@ -6,7 +8,7 @@ pub(crate) mod finish;
 pub(crate) mod get;
 pub(crate) mod start;
 
-use kernel::{Sealed, Uuid};
+use kernel::{SealKey, Sealed, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 
@@ -25,6 +27,15 @@ use crate::{
 /// Time between two polls of a device login.
 const MIN_POLL_INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
 
+/// The keys of one kind of device login.
+#[derive(Clone)]
+pub(crate) struct CodeKeys {
+    /// Seals the code with which the client gets its tokens.
+    pub device: SealKey,
+    /// Derives the code that the person enters, and its hash.
+    pub user: SealKey,
+}
+
 /// Returns the input of the keyed hash of a code.
 fn hashed(code: UserCode) -> Sealed {
     // The codes themselves are derived from UUIDv7 identifiers, whose first half is never zero.
@@ -34,16 +45,18 @@ fn hashed(code: UserCode) -> Sealed {
 /// Finds the device login with a typed code, if it waits for the caller.
 ///
 /// Ten wrong codes a day are allowed for a person. After that, there is a lockout before each further one.
-async fn find(
+pub(crate) async fn find(
     identity: &Identity,
     caller: &Caller,
+    kinds: &[&CodeKeys],
     typed: &str,
 ) -> Result<(device_login::Model, UserCode), Error> {
     let session = own_session(caller)?;
     let code = UserCode::parse(typed).ok_or(Error::CodeWrong)?;
     let guesses = Backoff::new(DEVICE_CODES, &caller.subject.to_string());
     guesses.require(&identity.cache).await?;
-    let hashes = identity.user_code_key.secrets(hashed(code)).map(|hash| hash.to_vec());
+    let hashes = kinds.iter().flat_map(|keys| keys.user.secrets(hashed(code)));
+    let hashes = Vec::from_iter(hashes.map(|hash| hash.to_vec()));
     let found = Entity::find()
         .filter(Column::CodeHash.is_in(hashes))
         .filter(Column::ExpiresAt.gt(identity.clock.now()))
@@ -60,9 +73,10 @@ async fn find(
 /// Stores the decision of the caller, who must use a browser.
 ///
 /// The access token of a client lasts ten minutes. Nobody can turn a stolen one into a session of their own.
-async fn decide(
+pub(crate) async fn decide(
     identity: &Identity,
     caller: &Caller,
+    keys: &CodeKeys,
     typed: &str,
     is_approved: bool,
 ) -> Result<(), Error> {
@@ -70,8 +84,9 @@ async fn decide(
         .filter(session::Column::Id.eq(own_session(caller)?))
         .filter(session::Column::Generation.eq(session::BROWSER));
     let browser = browser.one(identity.database.read()).await?.ok_or(Error::TokenInvalid)?;
-    let (login, _) = find(identity, caller, typed).await?;
-    match device_login::decide(&identity.database, login.id, browser.id, is_approved).await? {
+    let (login, _) = find(identity, caller, &[keys], typed).await?;
+    match device_login::decide(identity.database.write(), login.id, browser.id, is_approved).await?
+    {
         true => Ok(()),
         false => Err(Error::CodeWrong),
     }

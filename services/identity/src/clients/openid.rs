@@ -51,7 +51,7 @@ mod terms;
 use std::sync::Arc;
 
 use kernel::SealKey;
-use service::{Infra, batch::Batches};
+use service::{Counter, Infra, batch::Batches};
 use tokio::sync::Mutex;
 
 /// The purpose of the key that encrypts the private keys of ID tokens.
@@ -69,6 +69,7 @@ pub(crate) struct Provider {
     terms: terms::TermsCache,
     grants: Batches<grant::GrantQuery>,
     clients: Batches<client_query::ClientQuery>,
+    refused_grants: Counter,
 }
 
 impl Provider {
@@ -82,6 +83,10 @@ impl Provider {
             terms: Default::default(),
             grants: Batches::default(),
             clients: Batches::default(),
+            refused_grants: Counter::new(
+                "usher_grants_refused",
+                "Codes and refresh tokens of applications that were refused, by cause",
+            ),
         }
     }
 }

@@ -82,6 +82,8 @@ pub(crate) async fn advance(identity: &Identity) -> Result<bool, DbErr> {
 fn affected(message: &Message) -> Option<Condition> {
     let payload = message.payload.as_slice();
     let with = |column: Column, id: &str| Some(Condition::all().add(column.eq(parse_id(id).ok()?)));
+    let of_application =
+        |id: &str| Some(Condition::all().add(client_session::depends_on(&[parse_id(id).ok()?])));
     match message.routing_key.split('.').nth(1)? {
         "application_access" => {
             with(Column::UserId, &ApplicationAccessChanged::decode(payload).ok()?.subject_id)
@@ -92,11 +94,9 @@ fn affected(message: &Message) -> Option<Condition> {
             let users = event.user_ids.iter().map(|id| parse_id(id).ok());
             let users = users.collect::<Option<Vec<_>>>()?;
             let is_named = (!users.is_empty()).then(|| Column::UserId.is_in(users));
-            Some(with(Column::ApplicationId, &event.application_id)?.add_option(is_named))
+            Some(of_application(&event.application_id)?.add_option(is_named))
         }
-        "application" => {
-            with(Column::ApplicationId, &ApplicationChanged::decode(payload).ok()?.application_id)
-        }
+        "application" => of_application(&ApplicationChanged::decode(payload).ok()?.application_id),
         _ => None,
     }
 }
@@ -112,13 +112,12 @@ async fn check_subtree(identity: &Identity, organisation: Uuid) -> Result<(), Db
     if holders.has_too_many {
         return db::full_sync::request(identity.database.write()).await;
     }
-    for (column, ids) in
-        [(Column::UserId, holders.user_ids), (Column::ApplicationId, holders.open_application_ids)]
-    {
-        let ids = Vec::from_iter(ids.iter().filter_map(|id| parse_id(id).ok()));
-        for chunk in ids.chunks(PAGE as usize) {
-            check(identity, Condition::all().add(column.is_in(chunk.to_vec()))).await?;
-        }
+    let parse = |ids: &[String]| Vec::from_iter(ids.iter().filter_map(|id| parse_id(id).ok()));
+    for users in parse(&holders.user_ids).chunks(PAGE as usize) {
+        check(identity, Condition::all().add(Column::UserId.is_in(users.to_vec()))).await?;
+    }
+    for applications in parse(&holders.open_application_ids).chunks(PAGE as usize) {
+        check(identity, Condition::all().add(client_session::depends_on(applications))).await?;
     }
     Ok(())
 }
@@ -165,7 +164,7 @@ async fn find_lost(
 ) -> Result<Vec<Uuid>, Error> {
     let convert = |row: &client_session::Model| ClientSignIn {
         id: row.id.to_string(),
-        application_id: row.application_id.to_string(),
+        application_id: row.access_api_id.unwrap_or(row.application_id).to_string(),
         user_id: row.user_id.to_string(),
         organisation_id: row.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
     };

@@ -31,6 +31,8 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// The listed API that the tokens are for, unless a token request names another.
     pub api_id: Option<Uuid>,
+    /// The same API, if access to it counts in place of access to the application. Then the tokens are for no other.
+    pub access_api_id: Option<Uuid>,
     /// The APIs that a public client could reach at the sign-in, separated by spaces.
     /// `None` for other clients, and for sign-ins through releases up to 0.5.0.
     pub consented_api_ids: Option<String>,
@@ -225,6 +227,12 @@ pub(crate) async fn revoke_all(
 ) -> Result<(), DbErr> {
     let of_user = Column::UserId.eq(user).and(Column::SessionId.ne(except.unwrap_or_default()));
     revoke(tx, of_user, now).await
+}
+
+/// Returns the condition that a sign-in is to one of these applications, or takes its access from one.
+pub(crate) fn depends_on(applications: &[Uuid]) -> Expr {
+    let ids = || applications.iter().copied();
+    Column::ApplicationId.is_in(ids()).or(Column::AccessApiId.is_in(ids()))
 }
 
 /// Returns the condition that the application may take the person for signed in.

@@ -1,6 +1,9 @@
+use api::identity::v1::DeviceLogin;
 use db::{Database, Transaction};
 use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+
+use crate::domain::user_code::UserCode;
 
 /// A sign-in that a client has begun, and that a person approves in a browser.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -23,6 +26,8 @@ pub(crate) struct Model {
     /// The time at which the client got its tokens.
     pub used_at: Option<DateTimeUtc>,
     pub expires_at: DateTimeUtc,
+    /// The encoded `AuthoriseRequest` of an application. `None` for a sign-in to Usher itself.
+    pub authorisation: Option<Vec<u8>>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -30,10 +35,26 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
+impl Model {
+    pub(crate) fn is_denied(&self) -> bool {
+        self.session_id.is_some() && !self.is_approved
+    }
+
+    /// Returns what the person sees before they decide.
+    pub(crate) fn into_proto(self, code: UserCode) -> DeviceLogin {
+        DeviceLogin {
+            user_code: code.to_string(),
+            device_name: self.device_name,
+            ip_address: self.ip_address,
+            created_at: Some(api::timestamp(self.created_at)),
+        }
+    }
+}
+
 /// Stores a decision. Returns false if somebody has decided before. The same decision in the same session can be
 /// repeated, because people click twice.
 pub(crate) async fn decide(
-    database: &Database,
+    connection: &db::Connection,
     id: Uuid,
     session: Uuid,
     is_approved: bool,
@@ -44,7 +65,7 @@ pub(crate) async fn decide(
         .col_expr(Column::IsApproved, Expr::value(is_approved))
         .filter(Column::Id.eq(id))
         .filter(Column::SessionId.is_null().or(is_same))
-        .exec(database.write())
+        .exec(connection)
         .await?;
     Ok(decided.rows_affected == 1)
 }

@@ -10,6 +10,7 @@ pub(crate) struct Profile {
     pub given_name: String,
     pub family_name: String,
     pub locale: String,
+    pub time_zone: String,
     pub phone: String,
     pub confirmed_phone: String,
     pub updated_at: Time,

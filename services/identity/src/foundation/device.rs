@@ -2,6 +2,8 @@
 
 pub(crate) mod network;
 
+use std::net::IpAddr;
+
 use api::identity::v1 as proto;
 use kernel::{DisplayName, Fields};
 use tonic::Request;
@@ -11,6 +13,8 @@ use crate::{error::Error, foundation::device::network::ClientNetwork};
 /// The device with which a person signs in.
 pub(crate) struct Device {
     pub from: ClientNetwork,
+    /// The whole address, for the security log.
+    pub ip: Option<IpAddr>,
     /// The token that an earlier sign-in on this device has returned. May be empty.
     pub token: String,
     pub name: String,
@@ -32,8 +36,10 @@ impl Device {
             return Err(Error::Invalid(fields));
         };
         let name = name.map(String::from).unwrap_or_default();
+        let ip = network::client_ip(call, &ip_address)?;
         Ok(Self {
-            from: ClientNetwork::of(call, &ip_address)?,
+            from: ip.map_or(ClientNetwork::PLATFORM, ClientNetwork::from),
+            ip,
             token,
             name,
             is_browser,

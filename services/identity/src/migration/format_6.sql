@@ -40,3 +40,10 @@ ALTER TABLE directories ADD COLUMN scope text NOT NULL DEFAULT '';
 ALTER TABLE directories ADD COLUMN uses_form_post boolean NOT NULL DEFAULT false;
 ALTER TABLE social_providers ADD COLUMN scope text NOT NULL DEFAULT '';
 ALTER TABLE social_providers ADD COLUMN uses_form_post boolean NOT NULL DEFAULT false;
+
+-- The listed API whose access counts for a sign-in. For the index, sign-ins wait for one scan of the table.
+ALTER TABLE client_sessions ADD COLUMN access_api_id uuid;
+CREATE INDEX client_sessions_access_api ON client_sessions (access_api_id) WHERE access_api_id IS NOT NULL;
+
+-- The request of an application that uses the device grant.
+ALTER TABLE device_logins ADD COLUMN authorisation bytea;

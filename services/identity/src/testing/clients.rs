@@ -38,6 +38,7 @@ impl Organisations {
                 organisations_claim,
                 attribute_keys,
                 apis,
+                access_from_api,
                 ..
             } = client.application.clone();
             client.application = Application {
@@ -50,6 +51,7 @@ impl Organisations {
                 organisations_claim,
                 attribute_keys,
                 apis,
+                access_from_api,
                 ..Default::default()
             };
         }

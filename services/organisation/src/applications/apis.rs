@@ -137,6 +137,27 @@ pub(super) fn check_default(
     }
 }
 
+/// Notes a violation if a change leaves `access_from_api` beside a setting that needs access to the client itself.
+pub(super) fn check_access_from_api(
+    fields: &mut Fields,
+    prefix: &str,
+    row: &application::ActiveModel,
+    stored: Option<&application::Model>,
+) {
+    let is_on =
+        row.has_access_from_api.try_as_ref().or(stored.map(|stored| &stored.has_access_from_api));
+    let is_limited = row.is_limited.try_as_ref().or(stored.map(|stored| &stored.is_limited));
+    let list = row.apis.try_as_ref().or(stored.map(|stored| &stored.apis));
+    let has_client_permissions =
+        list.is_some_and(|list| ApiList::parse(list).0.into_values().any(|has_them| has_them));
+    if is_on == Some(&true) && (has_client_permissions || is_limited == Some(&true)) {
+        let expected = Malformed(
+            "false while the application is limited, or lists an API with client_permissions",
+        );
+        fields.reject(format!("{prefix}access_from_api"), expected);
+    }
+}
+
 /// Refuses to limit an API that takes a client's permissions: customers without a booking would keep using it.
 ///
 /// The API must be locked, so that no client lists it meanwhile.

@@ -13,6 +13,7 @@ use super::{
     require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
+        require_known_grants,
     },
 };
 use crate::{
@@ -61,6 +62,7 @@ pub(crate) async fn create(
     }
     check_webhook_hosts(&mut fields, "", &settings.row, None);
     apis::check_default(&mut fields, "", &settings.row, None);
+    apis::check_access_from_api(&mut fields, "", &settings.row, None);
     check_limited(&mut fields, "", organisation, &settings.row, None);
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
@@ -161,6 +163,7 @@ async fn begin<'a>(
     rights.require(Permission::ApplicationsManage)?;
     require_api(service, call, &change, "", row.scopes.as_ref()).await?;
     require_subject_source(service, call, &change, "", row).await?;
+    require_known_grants(&change, row, None).await?;
     require_feed_access(&change, call, organisation, "", row).await?;
     settle_registration(service, call, &change, row, None, "registration").await?;
     let mut fields = Fields::default();
@@ -205,6 +208,8 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         id_token_claims,
         jwt_access_tokens,
         organisations_claim,
+        access_from_api,
+        device_grant,
         api_application_id,
         apis,
         registration,
@@ -237,6 +242,8 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         id_token_claims,
         jwt_access_tokens,
         organisations_claim,
+        access_from_api,
+        device_grant,
         api_application_id,
         apis,
         registration,

@@ -11,6 +11,7 @@ use super::{
     require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
+        require_known_grants,
     },
 };
 use crate::{
@@ -54,7 +55,9 @@ pub(crate) async fn update(
     let visible = find_visible_to(&change, id, call, change.now).await?;
     let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
     // A suspension pauses no change that only takes access away, which the stored row will show.
-    let may_close = mask.has("open") || mask.has("for_organisations_below");
+    let may_close = ["open", "for_organisations_below", "access_from_api", "device_grant"]
+        .into_iter()
+        .any(|field| mask.has(field));
     let is_action_paused = rights.is_action_paused && !may_close;
     Rights { is_action_paused, ..rights.clone() }
         .require_at_known(Permission::ApplicationsManage)?;
@@ -92,6 +95,7 @@ pub(crate) async fn update(
     }
     check_webhook_hosts(&mut fields, "application.", &settings.row, Some(&found));
     apis::check_default(&mut fields, "application.", &settings.row, Some(&found));
+    apis::check_access_from_api(&mut fields, "application.", &settings.row, Some(&found));
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
@@ -111,6 +115,7 @@ pub(crate) async fn update(
         let field = "application.registration";
         settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
     }
+    require_known_grants(&change, &settings.row, Some(&found)).await?;
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
     let update =
         Update::new(application::Entity, Column::Id.eq(id), change.now).set_all(settings.row);
@@ -136,11 +141,13 @@ pub(crate) async fn update(
     change.commit_unless(validate_only, UpdateApplicationResponse { application }).await
 }
 
-/// Returns true if a change at most turns off `open`, with its registration, and `for_organisations_below`.
+/// Returns true if a change at most turns off `open` with its registration, `for_organisations_below`, or a grant.
 fn only_closes(before: &application::Model, after: &application::Model) -> bool {
     *after
         == application::Model {
             is_open: before.is_open && after.is_open,
+            has_access_from_api: before.has_access_from_api && after.has_access_from_api,
+            has_device_grant: before.has_device_grant && after.has_device_grant,
             has_registration: before.has_registration && after.has_registration,
             has_directory_registration: before.has_directory_registration
                 && after.has_directory_registration,

@@ -26,3 +26,6 @@ CREATE INDEX join_links_expiry ON join_links (expires_at);
 ALTER TABLE invitations ADD COLUMN join_link_id uuid;
 ALTER TABLE invitations ADD COLUMN needs_approval boolean NOT NULL DEFAULT false;
 CREATE INDEX invitations_join_link ON invitations (join_link_id) WHERE join_link_id IS NOT NULL;
+
+ALTER TABLE applications ADD COLUMN has_access_from_api boolean NOT NULL DEFAULT false;
+ALTER TABLE applications ADD COLUMN has_device_grant boolean NOT NULL DEFAULT false;

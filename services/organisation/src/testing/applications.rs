@@ -46,6 +46,8 @@ pub(crate) fn application_row(
         has_id_token_claims: false,
         has_jwt_access_tokens: false,
         has_organisations_claim: false,
+        has_access_from_api: false,
+        has_device_grant: false,
         chosen_client_id: None,
         api_application_id: None,
         apis: String::new(),

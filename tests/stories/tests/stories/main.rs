@@ -51,6 +51,7 @@ mod root_deletion;
 mod round_trips;
 mod scim;
 mod second_factors;
+mod security_log;
 mod self_help;
 mod sessions;
 mod sign_up;

@@ -1,9 +1,11 @@
 //! Ready-made programs sign people in, and learn what they need. The tests stand where such a program stands.
 
 mod access_tokens;
+mod assistants;
 mod claims;
 mod client_credentials;
 mod costs;
+mod device_grant;
 mod inherited_roles;
 mod invitee;
 mod just_joined;
@@ -11,6 +13,7 @@ mod lost_access;
 pub mod many_apis;
 mod own_access;
 mod prompts;
+mod refused_grants;
 pub mod scene;
 mod setup;
 mod sign_out;

@@ -116,6 +116,8 @@ struct ApplicationForm {
     id_token_claims: bool,
     jwt_access_tokens: bool,
     organisations_claim: bool,
+    access_from_api: bool,
+    device_grant: bool,
     /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
     api_application_id: Option<String>,
     /// `None` if the form does not have the field.
@@ -163,6 +165,8 @@ impl ApplicationForm {
             id_token_claims: is_ticked("id_token_claims"),
             jwt_access_tokens: is_ticked("jwt_access_tokens"),
             organisations_claim: is_ticked("organisations_claim"),
+            access_from_api: is_ticked("access_from_api"),
+            device_grant: is_ticked("device_grant"),
             api_application_id: form.texts("api_application_id").next().map(str::to_owned),
             subject_source: form.texts("subject_source").next().map(|it| it.trim().to_owned()),
             attribute_keys: form.texts("attribute_keys").next().map(str::to_owned),
@@ -190,6 +194,8 @@ impl ApplicationForm {
             id_token_claims: application.id_token_claims,
             jwt_access_tokens: application.jwt_access_tokens,
             organisations_claim: application.organisations_claim,
+            access_from_api: application.access_from_api,
+            device_grant: application.device_grant,
             api_application_id: Some(application.api_application_id.clone()),
             subject_source: Some(application.subject_source.clone()),
             attribute_keys: Some(application.attribute_keys.join("\n")),
@@ -264,6 +270,10 @@ impl ApplicationForm {
                 "backchannel_logout_url" => &self.backchannel_logout_url,
                 "access_url" => {
                     errors.add("access_url", translate("application-access-url-wrong"));
+                    continue;
+                }
+                "access_from_api" => {
+                    errors.add("access_from_api", translate("application-api-access.wrong"));
                     continue;
                 }
                 "api_application_id" => {

@@ -45,7 +45,8 @@ struct Ask {
 impl Ask {
     async fn read(gateway: &Gateway, person: &Auth, next: String) -> Result<Self, Problem> {
         let next = local_path(&next).to_owned();
-        let application = require_application(gateway, &next).await?;
+        let mut application = require_application(gateway, &next).await?;
+        (application.id, application.name) = application.needed.clone();
         let request = ListSubjectMembershipsRequest {
             application_id: application.id.clone(),
             page_size: 100,
@@ -57,7 +58,7 @@ impl Ask {
         // The platform takes no access requests.
         memberships.retain(|it| it.organisation_id != kernel::Uuid::nil().to_string());
         Ok(Self {
-            invitations: invitations_for(gateway, person, &next).await,
+            invitations: invitations_for(gateway, person, &application.id, &next).await,
             refusal: Refusal::read(gateway, person, &application.id, &next).await,
             application,
             next,

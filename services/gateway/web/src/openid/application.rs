@@ -27,6 +27,8 @@ pub struct Application {
     pub url: Option<String>,
     /// True if people can create an account for it.
     pub has_registration: bool,
+    /// The identifier and the name of the application to which people need access: this one, or the API that it names.
+    pub needed: (String, String),
 }
 
 /// Returns the application whose request is the page `next`, and gives the present page its branding.
@@ -63,6 +65,7 @@ async fn describe(
     let id = parameters.application_id();
     let url = follow_appearance(gateway, &id).await;
     Application {
+        needed: needed_application(&id, &answer),
         id,
         name: answer.application_display_name,
         url,
@@ -70,13 +73,26 @@ async fn describe(
     }
 }
 
+/// Returns the identifier and the name of the application to which a sign-in needs access.
+pub fn needed_application(id: &str, answer: &AuthoriseResponse) -> (String, String) {
+    match answer.access_api_id.as_str() {
+        "" => (id.to_owned(), answer.application_display_name.clone()),
+        api => (api.to_owned(), answer.access_api_display_name.clone()),
+    }
+}
+
 /// Returns the invitations that could help a person on with the request `next`: those that they can accept, to
 /// organisations that can use the application. Empty without an answer in time.
-pub async fn invitations_for(gateway: &Gateway, person: &Auth, next: &str) -> Vec<Offer> {
+pub async fn invitations_for(
+    gateway: &Gateway,
+    person: &Auth,
+    application: &str,
+    next: &str,
+) -> Vec<Offer> {
     let Some(parameters) = Parameters::of_path(next, PATH) else { return Vec::new() };
     let request = ListOwnInvitationsRequest {
         state: InvitationState::Pending.into(),
-        application_id: parameters.application_id(),
+        application_id: application.to_owned(),
         page_size: 100,
         ..Default::default()
     };

@@ -4,7 +4,7 @@ use api::identity::v1::{AuthoriseRequest, BeginDirectorySignInRequest};
 use kernel::EmailAddress;
 use prost_types::Timestamp;
 
-use super::parameters::Parameters;
+use super::parameters::{Parameters, with_query};
 use crate::request_context::user;
 
 pub const PATH: &str = "/oauth2/authorize";
@@ -15,6 +15,22 @@ pub const SINCE: &str = "signed_in_since";
 
 /// The parameter with the person's search among their organisations. It is our own, too.
 pub const SEARCH: &str = "organisation_search";
+
+/// The parameter with the code of a device grant. It is our own, too. Its name stays clear of OpenID's `user_code`.
+pub const USER_CODE: &str = "device_user_code";
+
+/// Returns the path at which a person authorises a device grant. A refusal is posted to our own page.
+pub fn device_path(public_url: &str, client_id: &str, user_code: &str) -> String {
+    let answer = format!("{public_url}{}", kernel::DEVICE_ANSWER_PATH);
+    let request = [
+        ("client_id", client_id),
+        (USER_CODE, user_code),
+        ("redirect_uri", &answer),
+        ("response_mode", "form_post"),
+        ("state", user_code),
+    ];
+    with_query(PATH, request)
+}
 
 pub fn to_request(parameters: &Parameters) -> AuthoriseRequest {
     let text = |name: &str| parameters.text(name).to_owned();
@@ -39,6 +55,8 @@ pub fn to_request(parameters: &Parameters) -> AuthoriseRequest {
         acr_values: text("acr_values"),
         organisation_search: text(SEARCH),
         resources: [parameters.texts("resource"), parameters.texts("audience")].concat(),
+        user_code: text(USER_CODE),
+        ip_address: String::new(),
     }
 }
 

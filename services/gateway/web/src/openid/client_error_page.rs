@@ -2,15 +2,27 @@
 
 use api::Reason;
 use askama::Template;
-use axum::{http::StatusCode, response::Response};
+use axum::{
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
+};
 
-use super::parameters::Parameters;
+use super::{
+    authorisation::USER_CODE,
+    parameters::{Parameters, with_query},
+};
 use crate::{http::problem::Problem, page, translate, translate_with};
 
 #[derive(Template)]
 #[template(path = "openid/client_error_page.html")]
 struct ClientErrorPage {
     what: String,
+    value: String,
+}
+
+#[derive(Template)]
+#[template(path = "openid/unregistered_client.html")]
+struct UnregisteredClient {
     value: String,
 }
 
@@ -31,6 +43,15 @@ pub fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Pro
         }
         Reason::RedirectNotRegistered if parameters.text("redirect_uri").is_empty() => {
             Ok(explain(translate_with("openid-missing", "parameter", "redirect_uri"), ""))
+        }
+        // Assistants send the URL of their metadata document, which their users cannot change.
+        Reason::ApplicationNotFound if parameters.text("client_id").starts_with("https://") => {
+            let value = parameters.text("client_id").to_owned();
+            Ok(page(StatusCode::BAD_REQUEST, UnregisteredClient { value }))
+        }
+        Reason::CodeWrong | Reason::TooManyAttempts if !parameters.text(USER_CODE).is_empty() => {
+            let code = [("code", parameters.text(USER_CODE))];
+            Ok(Redirect::to(&with_query("/device", code)).into_response())
         }
         Reason::ApplicationNotFound => {
             Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))

@@ -41,8 +41,9 @@ impl OAuthError {
         Self { status, error: "invalid_request", description, retry_after: None }
     }
 
-    pub fn invalid_target(description: impl Into<String>) -> Self {
-        Self { error: "invalid_target", ..Self::invalid_request(description) }
+    /// Returns an error with the status 400.
+    pub fn named(error: &'static str, description: impl Into<String>) -> Self {
+        Self { error, ..Self::invalid_request(description) }
     }
 
     pub fn invalid_client(description: impl Into<String>) -> Self {

@@ -39,6 +39,16 @@ pub struct ClientRedirect {
     pub fields: Vec<(&'static str, String)>,
 }
 
+impl ClientRedirect {
+    /// Returns the words of the link. In the device grant, it ends the sign-in, but leads to no application.
+    pub fn words(&self) -> String {
+        match self.url.ends_with(kernel::DEVICE_ANSWER_PATH) {
+            true => crate::translate("reject"),
+            false => crate::translate_with("openid-back", "application", &self.application),
+        }
+    }
+}
+
 /// The page whose form goes to the application at once (OAuth 2.0 Form Post Response Mode). Without
 /// JavaScript, the person presses its button.
 #[derive(Template)]

@@ -19,6 +19,8 @@ pub struct UserInfo {
     preferred_username: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     locale: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    zoneinfo: String,
     /// In seconds since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     updated_at: Option<i64>,
@@ -70,6 +72,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             given_name,
             family_name,
             locale,
+            zoneinfo,
             updated_at,
             email,
             phone_number,
@@ -88,6 +91,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             given_name,
             family_name,
             locale,
+            zoneinfo,
             updated_at: updated_at.map(|at| at.seconds),
             email_verified: (!email.is_empty()).then_some(true),
             email,

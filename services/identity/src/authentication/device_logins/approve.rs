@@ -11,6 +11,6 @@ pub(crate) async fn approve(
     request: ApproveDeviceLoginRequest,
 ) -> Result<ApproveDeviceLoginResponse, Error> {
     let ApproveDeviceLoginRequest { user_code } = request;
-    decide(identity, caller, &user_code, true).await?;
+    decide(identity, caller, &identity.login_keys, &user_code, true).await?;
     Ok(ApproveDeviceLoginResponse {})
 }

@@ -11,6 +11,6 @@ pub(crate) async fn deny(
     request: DenyDeviceLoginRequest,
 ) -> Result<DenyDeviceLoginResponse, Error> {
     let DenyDeviceLoginRequest { user_code } = request;
-    decide(identity, caller, &user_code, false).await?;
+    decide(identity, caller, &identity.login_keys, &user_code, false).await?;
     Ok(DenyDeviceLoginResponse {})
 }

@@ -25,32 +25,39 @@ pub(crate) async fn finish(
         state: state.into(),
         ..Default::default()
     };
-    let Some(sealed) = identity.device_code_key.open(&device_code) else {
+    let Some(sealed) = identity.login_keys.device.open(&device_code) else {
         return Ok(answer(DeviceLoginState::Expired));
     };
-    let (database, now) = (identity.database.read(), identity.clock.now());
-    let found = device_login::Entity::find_by_id(sealed.id).one(database).await?;
-    let Some(login) = found.filter(|it| it.expires_at > now && it.used_at.is_none()) else {
-        return Ok(answer(DeviceLoginState::Expired));
-    };
-    match login.session_id {
-        Some(approved_in) if login.is_approved => {
+    let found = device_login::Entity::find_by_id(sealed.id).one(identity.database.read()).await?;
+    let Some(login) = found else { return Ok(answer(DeviceLoginState::Expired)) };
+    match (poll(identity, &login).await?, login.session_id) {
+        (DeviceLoginState::Approved, Some(approved_in)) => {
             let signed_in = sign_in(identity, login, approved_in).await?;
             Ok(signed_in.unwrap_or_else(|| answer(DeviceLoginState::Expired)))
         }
-        Some(_) => Ok(answer(DeviceLoginState::Denied)),
-        // An answer can take longer than the one before it, so the client may seem to be a second early.
-        None if login
-            .polled_at
-            .is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1)) =>
-        {
-            Ok(answer(DeviceLoginState::SlowDown))
-        }
+        (state, _) => Ok(answer(state)),
+    }
+}
+
+/// Notes that the client asks for its tokens, and returns the state of its device login.
+pub(crate) async fn poll(
+    identity: &Identity,
+    login: &device_login::Model,
+) -> Result<DeviceLoginState, Error> {
+    let now = identity.clock.now();
+    // An answer can take longer than the one before it, so the client may seem to be a second early.
+    let is_early =
+        login.polled_at.is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1));
+    Ok(match login.session_id {
+        _ if login.expires_at <= now || login.used_at.is_some() => DeviceLoginState::Expired,
+        Some(_) if login.is_approved => DeviceLoginState::Approved,
+        Some(_) => DeviceLoginState::Denied,
+        None if is_early => DeviceLoginState::SlowDown,
         None => {
             device_login::set_polled(&identity.database, login.id, now).await?;
-            Ok(answer(DeviceLoginState::Pending))
+            DeviceLoginState::Pending
         }
-    }
+    })
 }
 
 /// Begins the session of the client. `None` if another call has done it before, or if the person was signed out since
@@ -78,6 +85,7 @@ async fn sign_in(
     };
     let device = Device {
         from: ClientNetwork::PLATFORM,
+        ip: login.ip_address.parse().ok(),
         token: String::new(),
         name: login.device_name,
         is_browser: false,

@@ -1,4 +1,4 @@
-use api::identity::v1::{DeviceLogin, GetDeviceLoginRequest, GetDeviceLoginResponse};
+use api::identity::v1::{GetDeviceLoginRequest, GetDeviceLoginResponse};
 use service::Caller;
 
 use super::find;
@@ -11,13 +11,6 @@ pub(crate) async fn get(
     request: GetDeviceLoginRequest,
 ) -> Result<GetDeviceLoginResponse, Error> {
     let GetDeviceLoginRequest { user_code } = request;
-    let (login, code) = find(identity, caller, &user_code).await?;
-    Ok(GetDeviceLoginResponse {
-        device_login: Some(DeviceLogin {
-            user_code: code.to_string(),
-            device_name: login.device_name,
-            ip_address: login.ip_address,
-            created_at: Some(api::timestamp(login.created_at)),
-        }),
-    })
+    let (login, code) = find(identity, caller, &[&identity.login_keys], &user_code).await?;
+    Ok(GetDeviceLoginResponse { device_login: Some(login.into_proto(code)) })
 }

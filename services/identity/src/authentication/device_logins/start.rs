@@ -4,7 +4,7 @@ use api::identity::v1::{StartDeviceLoginRequest, StartDeviceLoginResponse};
 use kernel::{DisplayName, Fields, Sealed};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{MIN_POLL_INTERVAL, hashed};
+use super::{CodeKeys, MIN_POLL_INTERVAL, hashed};
 use crate::{
     Identity,
     domain::user_code::UserCode,
@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// Lifetime of the codes of a device login (`usher login`).
+/// Lifetime of the codes of a device login: `usher login`, or the device grant of an application.
 const DEVICE_LOGIN_LIFETIME: kernel::Duration = kernel::Duration::minutes(10);
 /// Pending device logins of the platform.
 const MAX_PENDING_LOGINS: u64 = 10_000;
@@ -37,16 +37,27 @@ pub(crate) async fn start(
     let name = fields.read("device_name", DisplayName::parse_optional(&device_name));
     let Some(name) = name else { return Err(Error::Invalid(fields)) };
     let name = name.map(String::from).unwrap_or_default();
+    store(identity, &identity.login_keys, from, name, None).await
+}
+
+/// Stores a device login of either kind, and returns its codes.
+pub(crate) async fn store(
+    identity: &Identity,
+    keys: &CodeKeys,
+    from: ClientNetwork,
+    name: String,
+    authorisation: Option<Vec<u8>>,
+) -> Result<StartDeviceLoginResponse, Error> {
     admit(identity, from).await?;
 
     let now = identity.clock.now();
     let (id, code) = loop {
         let id = identity.clock.new_id();
-        let random = identity.user_code_key.secret(Sealed { id, generation: 1 });
+        let random = keys.user.secret(Sealed { id, generation: 1 });
         let code = UserCode::from_random(random);
         let login = device_login::Model {
             id,
-            code_hash: identity.user_code_key.secret(hashed(code)).to_vec(),
+            code_hash: keys.user.secret(hashed(code)).to_vec(),
             device_name: name.clone(),
             ip_address: from.to_string(),
             session_id: None,
@@ -55,6 +66,7 @@ pub(crate) async fn start(
             polled_at: None,
             used_at: None,
             expires_at: now + DEVICE_LOGIN_LIFETIME,
+            authorisation: authorisation.clone(),
         };
         let insert = Entity::insert(login.into_active_model());
         match insert.exec_without_returning(identity.database.write()).await {
@@ -69,7 +81,7 @@ pub(crate) async fn start(
     let duration =
         |it: kernel::Duration| Some(prost_types::Duration { seconds: it.num_seconds(), nanos: 0 });
     Ok(StartDeviceLoginResponse {
-        device_code: identity.device_code_key.seal(Sealed { id, generation: 1 }),
+        device_code: keys.device.seal(Sealed { id, generation: 1 }),
         user_code: code.to_string(),
         verification_url: format!("{}/device", identity.public_url),
         expires_in: duration(DEVICE_LOGIN_LIFETIME),

@@ -159,6 +159,7 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInf
     let device = || Device {
         remembered_token: String::new(),
         from: ClientNetwork::PLATFORM,
+        ip: None,
         token: String::new(),
         name: String::new(),
         is_browser: true,

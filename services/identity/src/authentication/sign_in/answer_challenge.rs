@@ -78,12 +78,12 @@ pub(crate) async fn answer_challenge(
         identity.mfa_answers.count(&is_right);
     }
     let failure = match is_right {
-        Ok(false) => Some(SignInOutcome::WrongCode),
+        Ok(false) | Err(Error::PasskeyInvalid) => Some(SignInOutcome::WrongCode),
         Err(Error::TooManyAttempts { .. }) => Some(SignInOutcome::LockedOut),
         _ => None,
     };
     if let Some(failure) = failure {
-        identity.record_failure(challenge.user.id, &device, None, failure);
+        identity.record_failure(Some(challenge.user.id), &device, None, failure);
     }
     if !is_right? {
         tx.commit().await?;

@@ -49,10 +49,10 @@ pub(crate) async fn create_session(
     identity.hashing.ensure_place()?;
     let user = user::of_email(&email).one(identity.database.read()).await?;
     let answer = sign_in(identity, &device, &email, password, user.as_ref()).await;
-    if let (Err(error), Some(user)) = (&answer, user)
-        && let Some(outcome) = outcome_of(error, &user)
+    if let Err(error) = &answer
+        && let Some(outcome) = outcome_of(error, user.as_ref())
     {
-        identity.record_failure(user.id, &device, Some(Method::Password), outcome);
+        identity.record_failure(user.map(|user| user.id), &device, Some(Method::Password), outcome);
     }
     answer
 }

@@ -1,7 +1,10 @@
-//! Makes the entries of the sign-in history, and puts them into the buffer.
+//! Makes the entries of the sign-in history, puts them into the buffer, and writes them to the security log.
+
+use std::net::IpAddr;
 
 use api::identity::v1::SignInOutcome;
 use kernel::Uuid;
+use serde_json::json;
 
 use crate::{
     Identity,
@@ -12,12 +15,16 @@ use crate::{
 };
 
 /// Returns the outcome that a refusal means for a sign-in. `None` if the sign-in goes on, or if Usher has failed.
-pub(crate) fn outcome_of(error: &Error, user: &user::Model) -> Option<SignInOutcome> {
+pub(crate) fn outcome_of(error: &Error, user: Option<&user::Model>) -> Option<SignInOutcome> {
     Some(match error {
-        Error::CredentialsInvalid if user.status == user::Status::Invited => {
+        Error::CredentialsInvalid
+            if user.is_some_and(|user| user.status == user::Status::Invited) =>
+        {
             SignInOutcome::NotEnrolled
         }
-        Error::CredentialsInvalid if user.needs_directory() => SignInOutcome::SsoRequired,
+        Error::CredentialsInvalid if user.is_some_and(user::Model::needs_directory) => {
+            SignInOutcome::SsoRequired
+        }
         Error::CredentialsInvalid => SignInOutcome::WrongPassword,
         Error::TooManyAttempts { .. } => SignInOutcome::LockedOut,
         Error::AccountSuspended => SignInOutcome::Suspended,
@@ -28,11 +35,30 @@ pub(crate) fn outcome_of(error: &Error, user: &user::Model) -> Option<SignInOutc
     })
 }
 
+/// The IP addresses of a request to sign in to an application.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Addresses {
+    /// The address that the caller names. Only the gateway's word for it is reliable.
+    pub client: Option<IpAddr>,
+    /// The caller's own address. `None` if it is this process.
+    pub peer: Option<IpAddr>,
+}
+
+impl From<&Device> for Addresses {
+    fn from(device: &Device) -> Self {
+        Self { client: device.ip, peer: None }
+    }
+}
+
 impl Identity {
     /// Records the sign-in with which a session has begun. Call this after the commit.
     pub(crate) fn record_sign_in(&self, session: &session::Model, device: &Device) {
         let entry = self.entry_of(session, SignInOutcome::Succeeded);
-        self.sign_ins.push(sign_in::Model { network: network_of(device), ..entry });
+        self.record(
+            sign_in::Model { network: network_of(device), ..entry },
+            Some(session),
+            device.into(),
+        );
     }
 
     /// Records that an application has asked to sign in the person of a session.
@@ -40,26 +66,29 @@ impl Identity {
         &self,
         session: &session::Model,
         (id, name): (Uuid, &str),
+        from: Addresses,
         outcome: SignInOutcome,
     ) {
-        self.sign_ins.push(sign_in::Model {
+        let entry = sign_in::Model {
             application_id: Some(id),
             application_name: name.to_owned(),
             ..self.entry_of(session, outcome)
-        });
+        };
+        self.record(entry, Some(session), from);
     }
 
-    /// Records a failed sign-in.
+    /// Records a failed sign-in. Without an account, only the security log gets it.
     pub(crate) fn record_failure(
         &self,
-        user_id: Uuid,
+        user_id: Option<Uuid>,
         device: &Device,
         method: Option<Method>,
         outcome: SignInOutcome,
     ) {
         let mut methods = Methods::default();
         method.into_iter().for_each(|method| methods.add(method));
-        self.sign_ins.push(sign_in::Model {
+        let user_id = user_id.unwrap_or_default();
+        let entry = sign_in::Model {
             user_id,
             attempted_at: self.clock.now(),
             attempts: 1,
@@ -69,7 +98,32 @@ impl Identity {
             device_number: self.known_device(device, user_id),
             network: network_of(device),
             ..Default::default()
-        });
+        };
+        self.record(entry, None, device.into());
+    }
+
+    /// Records an attempt. Its user is nil if no account is known.
+    fn record(&self, entry: sign_in::Model, session: Option<&session::Model>, from: Addresses) {
+        let user = Some(entry.user_id).filter(|id| !id.is_nil());
+        if let Some(log) = &self.security_log {
+            let outcome = match SignInOutcome::try_from(entry.outcome).unwrap_or_default() {
+                SignInOutcome::WrongPassword if user.is_none() => "unknown_account".to_owned(),
+                known => known.as_str_name().replace("SIGN_IN_OUTCOME_", "").to_lowercase(),
+            };
+            let attributes = json!({
+                "user.id": user.map(|id| id.to_string()),
+                "session.id": session.map(|session| session.id.to_string()),
+                "client.address": from.client.or(from.peer).map(|ip| ip.to_string()),
+                "network.peer.address": from.peer.map(|ip| ip.to_string()),
+                "usher.outcome": outcome,
+                "usher.methods": Vec::from_iter(entry.methods.split_whitespace()),
+                "usher.application.id": entry.application_id.map(|id| id.to_string()),
+            });
+            log.write(entry.attempted_at, "usher.sign_in", attributes);
+        }
+        if user.is_some() {
+            self.sign_ins.push(entry);
+        }
     }
 
     /// Returns the number of a device on which this user has signed in before.

@@ -1,26 +1,29 @@
 mod api_requirements;
+pub(crate) mod device_grant;
 mod organisation_choice;
 mod sid;
 mod webhook_before_sign_in;
 
+use std::net::IpAddr;
+
 use api::{
     identity::v1::{
-        AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, SignInNeeded, SignInOutcome,
-        authorise_response::Next,
+        AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, DeviceApproved, SignInNeeded,
+        SignInOutcome, authorise_response::Next,
     },
     organisation::v1::GetClientRequest,
 };
 use db::DbErr;
-use kernel::{Duration, Sealed, Time, parse_id};
+use kernel::{DEVICE_ANSWER_PATH, Duration, Sealed, Time, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
 
-use self::sid::EarlierSignIns;
+use self::{device_grant::Pending, sid::EarlierSignIns};
 use super::{
     access_token,
     client::{self, Client},
     id_token,
-    listed_apis::{NOT_LISTED, Target},
+    listed_apis::Target,
     only_users_with_access::refuse_access,
     parameters::{Parameters, refusal},
 };
@@ -29,6 +32,7 @@ use crate::{
     authentication::{
         sessions::methods::Methods,
         sign_in::{Policy, recent_factor_step_up, sso_linking::MAX_CLOCK_SKEW},
+        sign_in_history::entries::Addresses,
     },
     domain::{
         client_scope::{
@@ -47,6 +51,13 @@ const CODE_LIFETIME: Duration = Duration::minutes(1);
 /// Time for which a new sign-in satisfies `prompt=login` or `max_age`.
 const FRESH_SIGN_IN_LIFETIME: Duration = Duration::minutes(10);
 
+/// Where a request comes from.
+struct Origin {
+    addresses: Addresses,
+    /// The device login, if the application uses the device grant.
+    device: Option<Pending>,
+}
+
 /// Checks the request of an application to sign a person in, and says what happens next.
 ///
 /// An unknown application and an unregistered redirect URL are errors, because the person must not be sent
@@ -54,10 +65,17 @@ const FRESH_SIGN_IN_LIFETIME: Duration = Duration::minutes(10);
 pub(crate) async fn authorise(
     identity: &Identity,
     caller: Option<Caller>,
-    request: AuthoriseRequest,
+    peer: Option<IpAddr>,
+    mut request: AuthoriseRequest,
 ) -> Result<AuthoriseResponse, Error> {
     let person = caller.filter(Caller::is_person);
-    let client_request = GetClientRequest {
+    let is_device_grant = !request.user_code.is_empty();
+    let addresses = Addresses { client: request.ip_address.parse().ok(), peer };
+    let mut origin = Origin { addresses, device: None };
+    if is_device_grant && let Some(person) = &person {
+        origin.device = Some(Box::pin(device_grant::resume(identity, person, &mut request)).await?);
+    }
+    let mut client_request = GetClientRequest {
         client_id: request.client_id.clone(),
         client_secret: String::new(),
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
@@ -68,27 +86,47 @@ pub(crate) async fn authorise(
     let mut client = client::find_by_client_id(identity, client_request.clone())
         .await?
         .ok_or(Error::ApplicationNotFound)?;
-    let (registered, is_public) = (&client.application.redirect_urls, client.application.public);
-    if !exact_redirect_urls::is_registered(registered, &request.redirect_uri, is_public) {
+    let application = &client.application;
+    let is_registered = if is_device_grant {
+        application.device_grant
+            && request.redirect_uri == format!("{}{DEVICE_ANSWER_PATH}", identity.public_url)
+    } else {
+        exact_redirect_urls::is_registered(
+            &application.redirect_urls,
+            &request.redirect_uri,
+            application.public,
+        )
+    };
+    if !is_registered {
         return Err(Error::RedirectNotRegistered);
     }
-    // A client without a list names no API.
-    let names = request.resources.iter().filter(|name| client.lists_apis() && !name.is_empty());
-    let names = Vec::from_iter(names.map(String::as_str));
-    let apis = Target::named(identity, &client, &names).await?;
-    let apis = apis.ok_or_else(|| refusal("invalid_target", NOT_LISTED));
-    let next = match apis.and_then(|apis| Parameters::parse(request, &client, apis)) {
-        Ok(wanted) => {
-            next_step(identity, person.as_ref(), &mut client, client_request, wanted).await?
-        }
-        Err(error) => Next::Error(error),
+    let mut answer = AuthoriseResponse {
+        application_display_name: application.display_name.clone(),
+        has_registration: client.has_registration(),
+        ..Default::default()
     };
-    if let (Next::Code(_), Some(person)) = (&next, &person) {
+    // Wrong codes are counted for a person, so nobody else may try one.
+    if is_device_grant && person.is_none() {
+        return Ok(AuthoriseResponse {
+            next: Some(Next::SignIn(SignInNeeded { again: false })),
+            ..answer
+        });
+    }
+    let wanted = match Parameters::read(identity, request, &client, is_device_grant).await? {
+        Ok(wanted) => wanted,
+        Err(error) => return Ok(AuthoriseResponse { next: Some(Next::Error(error)), ..answer }),
+    };
+    if let Some(api) = wanted.access_api {
+        answer.access_api_id = api.id.to_string();
+        answer.access_api_display_name =
+            api_requirements::take_access(identity, &mut client, &mut client_request, api).await?;
+    }
+    let next =
+        next_step(identity, person.as_ref(), &mut client, client_request, wanted, origin).await?;
+    if let (Next::Code(_) | Next::DeviceApproved(_), Some(person)) = (&next, &person) {
         webhook_before_sign_in::wait(identity, &client, person.subject).await;
     }
-    let has_registration = client.has_registration();
-    let application_display_name = client.application.display_name;
-    Ok(AuthoriseResponse { application_display_name, has_registration, next: Some(next) })
+    Ok(AuthoriseResponse { next: Some(next), ..answer })
 }
 
 async fn next_step(
@@ -97,6 +135,7 @@ async fn next_step(
     client: &mut Client,
     client_request: GetClientRequest,
     mut wanted: Parameters,
+    origin: Origin,
 ) -> Result<Next, Error> {
     let (session, earlier) = match find_session(identity, person, client, &wanted).await? {
         Ok(found) => found,
@@ -107,7 +146,7 @@ async fn next_step(
         refusal = api_requirements::apply(identity, client, &client_request, &mut wanted).await?;
     }
     if let Some(refusal) = refusal {
-        record(identity, client, &session, SignInOutcome::NoAccess);
+        record(identity, client, &session, &origin, SignInOutcome::NoAccess);
         return Ok(refusal);
     }
     let policy = client.policy.and(Policy::of(wanted.strength));
@@ -126,7 +165,7 @@ async fn next_step(
             recent_factor_step_up::store(identity, challenge).await?.token(identity),
         ));
     }
-    admit(identity, client, session, &earlier, wanted).await
+    admit(identity, client, session, &earlier, wanted, origin).await
 }
 
 /// Returns the session of the person, or the answer that they must sign in first.
@@ -205,12 +244,12 @@ async fn admit(
     session: session::Model,
     earlier: &EarlierSignIns,
     wanted: Parameters,
+    origin: Origin,
 ) -> Result<Next, Error> {
     let organisation_id = match &*client.access {
         [_, _, ..] if wanted.is_for_one => {
-            let search = &wanted.organisation_search;
             let choice =
-                organisation_choice::list(identity, client, session.user_id, search).await?;
+                organisation_choice::list(identity, client, session.user_id, &wanted).await?;
             return Ok(wanted.ask(
                 Next::Organisation(choice),
                 "interaction_required",
@@ -229,20 +268,24 @@ async fn admit(
     // a person who has seen the page, and that scope alone brings up no page.
     let is_public = client.application.public;
     let unconfirmed_scope = if is_public { without_offline(&scope) } else { scope.clone() };
+    // Anybody can send a person the code of a device, so that always brings up the page.
     if !wanted.confirmed
-        && must_agree(database, client, &session, &wanted, &unconfirmed_scope).await?
+        && (origin.device.is_some()
+            || must_agree(database, client, &session, &wanted, &unconfirmed_scope).await?)
     {
         let page = Next::Confirmation(ConfirmationNeeded {
             uses_api: uses_api(&scope),
             scope: without_permissions(&scope),
             permissions: permissions(&scope),
-            api_display_names: api_requirements::list_names(identity, client).await?,
+            api_display_names: api_requirements::list_names(identity, client, &wanted).await?,
+            device_login: origin.device.map(|device| device.shown),
         });
         return Ok(wanted.ask(page, "consent_required", "the person must agree"));
     }
     let scope = if wanted.confirmed { scope } else { unconfirmed_scope };
 
-    let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    let id = origin.device.as_ref().map_or_else(|| identity.clock.new_id(), |device| device.id);
+    let now = identity.clock.now();
     let former = &client.former_subject;
     let row = client_session::Model {
         id,
@@ -254,6 +297,7 @@ async fn admit(
         application_name: client.application.display_name.clone(),
         organisation_id,
         api_id: wanted.apis.first().map(|it| it.id),
+        access_api_id: wanted.access_api.map(|api| api.id),
         consented_api_ids: is_public.then(|| reachable_apis(client, &scope)),
         has_manage_consent: has(&scope, MANAGE),
         scope,
@@ -274,10 +318,16 @@ async fn admit(
         access_lost_at: None,
         logout_confirmed_at: None,
     };
-    let insert = client_session::Entity::insert(row.into_active_model());
-    insert.exec_without_returning(identity.database.write()).await?;
-    record(identity, client, &session, SignInOutcome::Succeeded);
-    Ok(Next::Code(identity.openid.codes.seal(Sealed { id, generation: 0 })))
+    let next = if origin.device.is_some() {
+        device_grant::approve(identity, row).await?;
+        Next::DeviceApproved(DeviceApproved {})
+    } else {
+        let insert = client_session::Entity::insert(row.into_active_model());
+        insert.exec_without_returning(identity.database.write()).await?;
+        Next::Code(identity.openid.codes.seal(Sealed { id, generation: 0 }))
+    };
+    record(identity, client, &session, &origin, SignInOutcome::Succeeded);
+    Ok(next)
 }
 
 /// Returns the APIs for which a sign-in can get tokens now, separated by spaces. The default audience needs no list.
@@ -287,9 +337,15 @@ fn reachable_apis(client: &Client, scope: &str) -> String {
     Vec::from_iter(ids.map(|id| id.to_string())).join(" ")
 }
 
-fn record(identity: &Identity, client: &Client, session: &session::Model, outcome: SignInOutcome) {
+fn record(
+    identity: &Identity,
+    client: &Client,
+    session: &session::Model,
+    origin: &Origin,
+    outcome: SignInOutcome,
+) {
     let application = (client.id, client.application.display_name.as_str());
-    identity.record_application_sign_in(session, application, outcome);
+    identity.record_application_sign_in(session, application, origin.addresses, outcome);
 }
 
 /// Returns true if the person must agree before the application gets a code.
@@ -300,6 +356,8 @@ fn record(identity: &Identity, client: &Client, session: &session::Model, outcom
 /// People also agree once before an application uses Usher's API with their rights. For a public application
 /// they agree each time, because another program on the device could pretend to be it (RFC 8252, 8.6). That
 /// also applies to a public application with a list of APIs, whose refresh token opens all of them.
+///
+/// With access from an API, nobody has given them the application itself, so they agree each time, too.
 async fn must_agree(
     database: &db::Connection,
     client: &Client,
@@ -308,7 +366,10 @@ async fn must_agree(
     scope: &str,
 ) -> Result<bool, DbErr> {
     let uses_api = uses_api(scope);
-    if wanted.asks_for_consent || client.application.public && (uses_api || client.lists_apis()) {
+    if wanted.asks_for_consent
+        || wanted.access_api.is_some()
+        || client.application.public && (uses_api || client.lists_apis())
+    {
         return Ok(true);
     }
     if !uses_api && !client.access.is_empty() {

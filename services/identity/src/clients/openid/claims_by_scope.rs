@@ -11,12 +11,13 @@ use crate::{
 };
 
 /// The claims that an application can ask for by name, and the scopes that each belongs to.
-const CLAIMS: [(&str, &[&str]); 9] = [
+const CLAIMS: [(&str, &[&str]); 10] = [
     ("preferred_username", &["profile"]),
     ("name", &["profile"]),
     ("given_name", &["profile"]),
     ("family_name", &["profile"]),
     ("locale", &["profile"]),
+    ("zoneinfo", &["profile"]),
     ("updated_at", &["profile"]),
     ("email", &["email"]),
     ("phone_number", &["phone"]),
@@ -136,6 +137,7 @@ pub(super) fn of_person(
         given_name: text("given_name", user.given_name),
         family_name: text("family_name", user.family_name),
         locale: text("locale", user.locale),
+        zoneinfo: text("zoneinfo", user.time_zone),
         updated_at: may_know("updated_at").then(|| api::timestamp(user.updated_at)),
         preferred_username: if has_user_name { user.email.clone() } else { String::new() },
         email: text("email", user.email),

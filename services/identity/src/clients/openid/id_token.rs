@@ -59,6 +59,7 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
         ("family_name", person.family_name),
         ("preferred_username", person.preferred_username),
         ("locale", person.locale),
+        ("zoneinfo", person.zoneinfo),
         ("email", person.email),
         ("phone_number", person.phone_number),
     ];

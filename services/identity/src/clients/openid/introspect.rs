@@ -120,7 +120,7 @@ pub(crate) async fn introspect(
         actors,
         ..Default::default()
     };
-    let claim = if let Some(api) = listed_api {
+    let claim = if let Some(api) = listed_api.or(session.access_api_id) {
         let access =
             Box::pin(find_api_access(identity, &holder, &session, api, named, requested)).await?;
         let Some(access) = access else { return Ok(IntrospectTokenResponse::default()) };

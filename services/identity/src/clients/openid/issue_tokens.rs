@@ -1,20 +1,26 @@
 mod client_credentials;
+mod grant_type;
 mod single_use_codes_and_tokens;
 mod token_contents;
 mod token_exchange;
 
 use api::{
-    identity::v1::{IssueTokensRequest, IssueTokensResponse},
+    identity::v1::{DeviceLoginState, IssueTokensRequest, IssueTokensResponse, TokenTarget},
     organisation::v1::GetClientRequest,
 };
-use kernel::{Fields, Malformed, Sealed, TOKEN_EXCHANGE_GRANT, Uuid, parse_client_id};
+use kernel::{Sealed, Time, Uuid, parse_client_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _};
 
-use self::single_use_codes_and_tokens::{Redemption, replace};
-use super::{client, grant::Grant, id_token, keys, pkce::is_of_request, terms::GrantTerms};
+use self::{
+    grant_type::{GrantType, Proof, TokenRequest},
+    single_use_codes_and_tokens::{Redemption, replace},
+};
+use super::{
+    authorise::device_grant, client, grant::Grant, id_token, keys, pkce, terms::GrantTerms,
+};
 use crate::{
     Identity,
-    domain::client_scope::OPENID,
+    domain::{client_scope::OPENID, grant_refusal::GrantRefusal},
     entity::{
         client_session::{self, Column},
         session,
@@ -22,47 +28,17 @@ use crate::{
     error::Error,
 };
 
-/// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6). For service accounts, see
-/// [`client_credentials`], and for APIs, [`token_exchange`].
-///
-/// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
-/// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
-/// [`single_use_codes_and_tokens`] has the exceptions.
-///
-/// The person must still have access to the application. This takes one query, one call to the organisation
-/// service and one update. Every few minutes, two more statements prolong the session of the person. A listed API
-/// takes another call.
+/// Answers a token request. A refused code or refresh token is logged and counted, with its cause.
 pub(crate) async fn issue_tokens(
     identity: &Identity,
     request: IssueTokensRequest,
 ) -> Result<IssueTokensResponse, Error> {
-    let IssueTokensRequest {
-        client_id,
-        client_secret,
-        grant_type,
-        code,
-        redirect_uri,
-        code_verifier,
-        refresh_token,
-        scope,
-        target,
-        client_assertion,
-        subject_token,
-    } = request;
-    let sealed = match (&*grant_type, target.clone()) {
-        ("authorization_code", _) => identity.openid.codes.open(&code),
-        ("refresh_token", _) => identity.openid.refresh_tokens.open(&refresh_token),
-        ("client_credentials", Some(target)) => {
-            return client_credentials::issue(
-                identity,
-                client_id,
-                client_secret,
-                &client_assertion,
-                target,
-            )
-            .await;
+    let TokenRequest { client_id, client_secret, target, grant } = TokenRequest::parse(request)?;
+    match grant {
+        GrantType::ClientCredentials { assertion } => {
+            client_credentials::issue(identity, client_id, client_secret, &assertion, target).await
         }
-        (TOKEN_EXCHANGE_GRANT, Some(target)) => {
+        GrantType::TokenExchange { subject_token, scope } => {
             let exchange = token_exchange::issue(
                 identity,
                 client_id,
@@ -71,44 +47,88 @@ pub(crate) async fn issue_tokens(
                 target,
                 &scope,
             );
-            return Box::pin(exchange).await;
+            Box::pin(exchange).await
         }
-        _ => {
-            let expected = Malformed(
-                "authorization_code, refresh_token, client_credentials or the URN of token exchange",
-            );
-            return Err(Fields::rejected("grant_type", expected).into());
+        GrantType::SignIn(proof) => {
+            let answer = redeem(identity, &client_id, client_secret, proof, target).await;
+            // Only an authenticated client gets this error, so its ID is no stranger's text.
+            if let Err(Error::GrantInvalid(cause)) = &answer {
+                tracing::warn!(client_id, cause = cause.as_str(), "a grant was refused");
+                identity.openid.refused_grants.count(&[("cause", cause.as_str())]);
+            }
+            answer
+        }
+    }
+}
+
+/// Exchanges a code, a device code or a refresh token for tokens (RFC 6749, 4.1.3 and 6; RFC 8628, 3.4).
+///
+/// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
+/// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
+/// [`single_use_codes_and_tokens`] has the exceptions.
+///
+/// The person must still have access to the application. This takes one query, one call to the organisation
+/// service and one update. Every few minutes, two more statements prolong the session of the person. A listed API
+/// takes another call.
+async fn redeem(
+    identity: &Identity,
+    client_id: &str,
+    client_secret: String,
+    proof: Proof,
+    target: TokenTarget,
+) -> Result<IssueTokensResponse, Error> {
+    let sealed = match &proof {
+        Proof::Code { code, .. } => identity.openid.codes.open(code),
+        Proof::RefreshToken { token, .. } => identity.openid.refresh_tokens.open(token),
+        Proof::DeviceCode(code) => {
+            match Box::pin(device_grant::poll(identity, client_id, &client_secret, code)).await? {
+                // The approval has stored a sign-in with the same identifier, whose code nobody has got.
+                (DeviceLoginState::Approved, id) => Some(Sealed { id, generation: 0 }),
+                (state, _) => {
+                    return Ok(IssueTokensResponse {
+                        device_state: state.into(),
+                        ..Default::default()
+                    });
+                }
+            }
         }
     };
-    let grant = Grant::find(identity, sealed).await?;
-    let grant = grant.filter(|it| parse_client_id(&client_id) == Ok(it.session.application_id));
-    let of_grant =
-        grant.as_ref().map(|it| GrantTerms::of(&it.session).request()).unwrap_or_default();
-    let client_request =
-        GetClientRequest { client_id, client_secret, access_only: false, ..of_grant };
+    let grant = match Grant::find(identity, sealed).await? {
+        Some(grant) if parse_client_id(client_id) == Ok(grant.session.application_id) => Ok(grant),
+        Some(_) => Err(GrantRefusal::WrongClient),
+        None => Err(GrantRefusal::Unknown),
+    };
+    let of_grant = grant.as_ref().map(|grant| GrantTerms::of(&grant.session).request());
+    let client_request = GetClientRequest {
+        client_id: client_id.to_owned(),
+        client_secret,
+        access_only: false,
+        ..of_grant.unwrap_or_default()
+    };
     let mut client = client::authenticate(identity, client_request).await?;
-    let Grant { generation, session, user, last_used_at } = grant.ok_or(Error::GrantInvalid)?;
-    let is_code = generation == 0;
-    if is_code && !is_of_request(&session, &redirect_uri, &code_verifier) {
-        return Err(Error::GrantInvalid);
+    let Grant { generation, session, user, last_used_at } = grant?;
+    if let Proof::Code { redirect_url, verifier, .. } = &proof {
+        pkce::require_same_request(&session, redirect_url, verifier)?;
     }
     // The key comes first: without one, the code must stay valid.
     let key = keys::signing(identity, client.algorithm()).await?;
     let id = session.id;
-    let Some(user) = user.filter(|_| client.admits(&session)) else {
-        return end_grant(identity, id).await;
+    let Some(user) = user else {
+        return end_grant(identity, id, why_ended(&session, identity.clock.now())).await;
     };
+    if !client.admits(&session) {
+        return end_grant(identity, id, GrantRefusal::AccessLost).await;
+    }
     // It must also stay valid if the target is refused, or a lookup fails.
-    let wanted = if is_code { "" } else { scope.as_str() };
-    let target = target.unwrap_or_default();
+    let wanted = if let Proof::RefreshToken { scope, .. } = &proof { scope.as_str() } else { "" };
     let access =
         token_contents::write(identity, &key, &mut client, &session, target, wanted).await?;
     let session = match replace(identity, generation, session).await? {
         Redemption::Successor(session) => *session,
         // Such a client refreshes for each API at once, and would take `invalid_grant` for the end of the sign-in.
         Redemption::Stale(session) if client.lists_apis() => *session,
-        Redemption::Stale(_) => return Err(Error::GrantInvalid),
-        Redemption::Invalid => return end_grant(identity, id).await,
+        Redemption::Stale(_) => return Err(GrantRefusal::Overtaken.into()),
+        Redemption::Invalid => return end_grant(identity, id, GrantRefusal::Reused).await,
     };
     if last_used_at.is_some_and(|at| identity.is_due_to_prolong(at))
         && let Some(signed_in) =
@@ -132,12 +152,30 @@ pub(crate) async fn issue_tokens(
         },
         sid: session.sid.to_string(),
         scope: access.scope,
+        device_state: DeviceLoginState::Unspecified.into(),
     })
 }
 
+/// Returns why all tokens of a sign-in are invalid.
+fn why_ended(session: &client_session::Model, now: Time) -> GrantRefusal {
+    if session.access_lost_at.is_some() {
+        GrantRefusal::AccessLost
+    } else if session.revoked_at.is_some() {
+        GrantRefusal::Revoked
+    } else if session.expires_at <= now {
+        GrantRefusal::Expired
+    } else {
+        GrantRefusal::SignedOut
+    }
+}
+
 /// Refuses a code or a refresh token, and revokes all tokens that its sign-in has got.
-async fn end_grant(identity: &Identity, id: Uuid) -> Result<IssueTokensResponse, Error> {
+async fn end_grant(
+    identity: &Identity,
+    id: Uuid,
+    cause: GrantRefusal,
+) -> Result<IssueTokensResponse, Error> {
     let used = Column::Id.eq(id).and(Column::Generation.gt(0));
     client_session::revoke(identity.database.write(), used, identity.clock.now()).await?;
-    Err(Error::GrantInvalid)
+    Err(cause.into())
 }

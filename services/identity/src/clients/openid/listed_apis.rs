@@ -3,9 +3,13 @@
 //! The token has the person's access to that API, or to the client if the entry says so. A sign-in with permissions
 //! among its scopes is narrowed: its tokens have no other permissions, and no roles.
 
-use api::organisation::v1::GetClientRequest;
+use api::organisation::v1::{
+    FindRolePermissionsRequest, GetClientRequest,
+    application_service_client::ApplicationServiceClient,
+};
 use futures::future::try_join_all;
-use kernel::{Uuid, parse_client_id, parse_id};
+use kernel::{Uuid, is_plain_permission, parse_client_id, parse_id};
+use tonic::Code;
 use url::Url;
 
 use super::{
@@ -47,6 +51,11 @@ impl Target {
     /// Returns the entry of an API in a client's list.
     pub(super) fn listed(client: &Client, id: Uuid) -> Option<Self> {
         Self::all(client).into_iter().find(|it| it.id == id)
+    }
+
+    /// Returns true if access to this API is enough for a client's sign-in that names no other.
+    pub(super) fn gives_access_to(self, client: &Client) -> bool {
+        client.application.access_from_api && !self.has_client_permissions && self.id != client.id
     }
 
     /// Returns the entries of a client's list that have these names, each once. `None` if a name is not listed.
@@ -256,12 +265,46 @@ pub(super) fn requested_by(session: &client_session::Model) -> Option<Vec<String
 }
 
 /// Narrows requested permissions to those in the `scope` of a token request, if that names any (RFC 6749, 6).
-pub(super) fn narrow(requested: Option<Vec<String>>, scope: &str) -> Option<Vec<String>> {
-    let mut requested = requested?;
-    if client_scope::has_permissions(scope) {
-        requested.retain(|it| client_scope::has(scope, it));
+pub(super) async fn narrow(
+    identity: &Identity,
+    client: &Client,
+    requested: Option<Vec<String>>,
+    scope: &str,
+) -> Result<Option<Vec<String>>, Error> {
+    let Some(requested) = requested else { return Ok(None) };
+    let mut named = requested.clone();
+    named.retain(|permission| client_scope::has(scope, permission));
+    let names_none =
+        named.is_empty() && find_permissions(identity, client, scope).await?.is_empty();
+    Ok(Some(if names_none { requested } else { named }))
+}
+
+/// Returns the permissions in the `scope` of a request, sorted and each once.
+///
+/// Clients also send the scopes of other providers, such as `urn:example:roles`, which must be ignored. So only a plain
+/// spelling always counts. Another one must be in a role of the client or of a listed API, which takes a remote call.
+pub(super) async fn find_permissions(
+    identity: &Identity,
+    client: &Client,
+    scope: &str,
+) -> Result<Vec<String>, Error> {
+    let (mut permissions, others): (Vec<_>, Vec<_>) =
+        client_scope::permissions(scope).into_iter().partition(|key| is_plain_permission(key));
+    if others.is_empty() {
+        return Ok(permissions);
     }
-    Some(requested)
+    let ids = Target::all(client).into_iter().map(|api| api.id).chain([client.id]);
+    let application_ids = ids.map(|id| id.to_string()).collect();
+    let peer = identity.peers.organisation(identity.own_auth("clients.read")?);
+    let request = FindRolePermissionsRequest { application_ids, permissions: others };
+    match ApplicationServiceClient::new(peer).find_role_permissions(request).await {
+        Ok(answer) => permissions.extend(answer.into_inner().permissions),
+        // While 0.5.0 runs, no role gets such a permission.
+        Err(status) if status.code() == Code::Unimplemented => {}
+        Err(status) => return Err(Error::Peer(Box::new(status))),
+    }
+    permissions.sort();
+    Ok(permissions)
 }
 
 /// Returns the name that `resource` or `audience` has in a token request. `None` if both are missing.

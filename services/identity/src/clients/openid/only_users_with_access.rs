@@ -9,6 +9,7 @@ use kernel::Strength;
 use super::{
     claims_by_scope,
     client::{self, Client},
+    listed_apis::Target,
     parameters::Parameters,
 };
 use crate::{
@@ -55,9 +56,16 @@ impl Client {
     pub(super) fn admits(&self, session: &client_session::Model) -> bool {
         let allowed = &self.application.scopes;
         let needs_list = session.api_id.is_some() || client_scope::has_permissions(&session.scope);
-        self.has_access(session)
+        let has_access = match session.access_api_id {
+            // Each of its access tokens is for that API, which checks access and strength itself.
+            Some(id) => Target::listed(self, id).is_some_and(|api| api.gives_access_to(self)),
+            None => {
+                self.has_access(session)
+                    && Methods::read(&session.methods).strength() >= self.policy.strength
+            }
+        };
+        has_access
             && (!needs_list || self.lists_apis())
-            && Methods::read(&session.methods).strength() >= self.policy.strength
             && client_scope::are_allowed(&session.scope, allowed)
             && claims_by_scope::are_allowed(&session.claims, allowed)
             && claims_by_scope::are_allowed(&session.id_token_claims, allowed)

@@ -1,8 +1,17 @@
 use api::identity::v1::{AuthorisationError, AuthoriseRequest, authorise_response::Next};
 use kernel::{Duration, Strength, Time};
 
-use super::{claims_by_scope::ClaimsRequest, client::Client, listed_apis::Target, pkce};
-use crate::domain::client_scope::{self, OPENID, has, select, uses_api, with_permissions};
+use super::{
+    claims_by_scope::ClaimsRequest,
+    client::Client,
+    listed_apis::{NOT_LISTED, Target, find_permissions},
+    pkce,
+};
+use crate::{
+    Identity,
+    domain::client_scope::{OPENID, has, select, uses_api, with_permissions, without_api},
+    error::Error,
+};
 
 /// Size of an OpenID Connect `nonce`.
 const MAX_NONCE_BYTES: usize = 500;
@@ -16,6 +25,8 @@ pub(super) struct Parameters {
     pub scope: String,
     /// The listed APIs that the request names, each once.
     pub apis: Vec<Target>,
+    /// The only one of them, if access to it counts in place of access to the application.
+    pub access_api: Option<Target>,
     /// True if the tokens are for one organisation.
     pub is_for_one: bool,
     /// The claims that the application asks for by name, for userinfo, separated by spaces.
@@ -47,17 +58,39 @@ pub(super) struct Parameters {
 }
 
 impl Parameters {
-    /// Checks the parameters, after the application and its redirect URL.
-    ///
-    /// `apis` are the listed APIs that the request names.
-    pub(super) fn parse(
+    /// Checks the parameters, after the application and its redirect URL. The inner error is for the application.
+    pub(super) async fn read(
+        identity: &Identity,
         request: AuthoriseRequest,
         client: &Client,
+        is_device_grant: bool,
+    ) -> Result<Result<Self, AuthorisationError>, Error> {
+        // The device grant issues no code that somebody could intercept.
+        let needs_pkce = client.application.public && !is_device_grant;
+        if !client.lists_apis() {
+            return Ok(Self::parse(request, client, needs_pkce, Vec::new(), Vec::new()));
+        }
+        let names = Vec::from_iter(
+            request.resources.iter().map(String::as_str).filter(|name| !name.is_empty()),
+        );
+        let Some(apis) = Target::named(identity, client, &names).await? else {
+            return Ok(Err(refusal("invalid_target", NOT_LISTED)));
+        };
+        let permissions = find_permissions(identity, client, &request.scope).await?;
+        Ok(Self::parse(request, client, needs_pkce, apis, permissions))
+    }
+
+    /// `apis` and `permissions` are those that the request names.
+    fn parse(
+        request: AuthoriseRequest,
+        client: &Client,
+        needs_pkce: bool,
         apis: Vec<Target>,
+        permissions: Vec<String>,
     ) -> Result<Self, AuthorisationError> {
         let application = &client.application;
-        let (is_public, allowed) = (application.public, &application.scopes);
-        if let Some((error, description)) = find_violation(&request, is_public, !apis.is_empty()) {
+        let allowed = &application.scopes;
+        if let Some((error, description)) = find_violation(&request, needs_pkce, !apis.is_empty()) {
             return Err(refusal(error, description));
         }
         let AuthoriseRequest {
@@ -80,18 +113,24 @@ impl Parameters {
             acr_values,
             organisation_search,
             resources: _,
+            user_code: _,
+            ip_address: _,
         } = request;
         let claims = ClaimsRequest::parse(&claims)
             .ok_or_else(|| refusal("invalid_request", "claims must be a JSON object"))?;
         let accepted = acr_values.split(' ').chain(claims.acr_values());
         let asks = |page: &str| has(&prompt, page);
         let max_age = max_age.map(|age| Duration::seconds(age.seconds.clamp(0, 1 << 32)));
-        let permissions =
-            if client.lists_apis() { client_scope::permissions(&scope) } else { Vec::new() };
         if permissions.len() > MAX_REQUESTED_PERMISSIONS {
             return Err(refusal("invalid_scope", "scope must have at most 50 permissions"));
         }
+        let access_api = match apis[..] {
+            [only] if only.gives_access_to(client) => Some(only),
+            _ => None,
+        };
         let scope = with_permissions(&select(&scope, allowed), &permissions);
+        // Such a sign-in reaches no other API, and Usher's is one.
+        let scope = if access_api.is_some() { without_api(&scope) } else { scope };
         // An application can use Usher's API only in one organisation, so it needs one for that.
         let is_for_one =
             application.organisation_needed || !organisation_id.is_empty() || uses_api(&scope);
@@ -99,6 +138,7 @@ impl Parameters {
             redirect_url: redirect_uri,
             scope,
             apis,
+            access_api,
             is_for_one,
             claims: claims.named("userinfo", allowed),
             id_token_claims: claims.named("id_token", allowed),
@@ -137,11 +177,11 @@ impl Parameters {
 /// Returns the first mistake in a request: the error for the application and its description.
 fn find_violation(
     request: &AuthoriseRequest,
-    is_public: bool,
+    needs_pkce: bool,
     names_api: bool,
 ) -> Option<(&'static str, &'static str)> {
     let AuthoriseRequest { response_type, nonce, .. } = request;
-    let pkce_violation = pkce::find_violation(request, is_public);
+    let pkce_violation = pkce::find_violation(request, needs_pkce);
     let is_contradictory = has(&request.prompt, "none") && request.prompt.trim() != "none";
     let is_wrong_nonce = nonce.len() > MAX_NONCE_BYTES || nonce.chars().any(char::is_control);
 

@@ -20,20 +20,25 @@ impl ClientNetwork {
         networks.iter().any(|network| network.contains(&self.0))
     }
 
-    /// Returns the network of a call.
-    ///
-    /// It is the IP address in the request (`named`), which needs the scope `sessions.forward`. If there is
-    /// none, it is the caller's own.
+    /// Returns the network of a call. See [`client_ip`].
     pub(crate) fn of<T>(call: &Request<T>, named: &str) -> Result<Self, Error> {
-        if named.is_empty() {
-            return Ok(call.remote_addr().map_or(Self::PLATFORM, |caller| Self::from(caller.ip())));
-        }
-        if !Caller::of(call).is_ok_and(|caller| caller.has_scope("sessions.forward")) {
-            return Err(Error::ScopeMissing("sessions.forward"));
-        }
-        let ip = named.parse::<IpAddr>().map_err(|_| Malformed("an IP address"));
-        Ok(Fields::only("device.ip_address", ip)?.into())
+        Ok(client_ip(call, named)?.map_or(Self::PLATFORM, Self::from))
     }
+}
+
+/// Returns the IP address of a call. `None` if it comes from this process.
+///
+/// It is the address in the request (`named`), which needs the scope `sessions.forward`. If there is none, it is the
+/// caller's own.
+pub(super) fn client_ip<T>(call: &Request<T>, named: &str) -> Result<Option<IpAddr>, Error> {
+    if named.is_empty() {
+        return Ok(call.remote_addr().map(|caller| caller.ip()));
+    }
+    if !Caller::of(call).is_ok_and(|caller| caller.has_scope("sessions.forward")) {
+        return Err(Error::ScopeMissing("sessions.forward"));
+    }
+    let ip = named.parse::<IpAddr>().map_err(|_| Malformed("an IP address"));
+    Ok(Some(Fields::only("device.ip_address", ip)?))
 }
 
 impl From<IpAddr> for ClientNetwork {

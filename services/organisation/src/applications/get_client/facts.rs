@@ -25,13 +25,14 @@ use crate::{
 const PREFIX: &str = "client_";
 
 /// The columns that decide about access. Requests with `access_only` read no others.
-const ACCESS_COLUMNS: [Column; 13] = [
+const ACCESS_COLUMNS: [Column; 14] = [
     Column::Id,
     Column::OrganisationId,
     Column::ChosenClientId,
     Column::Scopes,
     Column::AttributeKeys,
     Column::Apis,
+    Column::HasAccessFromApi,
     Column::IsPublic,
     Column::IsOpen,
     Column::IsOrganisationNeeded,
@@ -91,6 +92,7 @@ pub(crate) fn trim(application: Application) -> Application {
         organisations_claim,
         attribute_keys,
         apis,
+        access_from_api,
         ..
     } = application;
     Application {
@@ -103,6 +105,7 @@ pub(crate) fn trim(application: Application) -> Application {
         organisations_claim,
         attribute_keys,
         apis,
+        access_from_api,
         ..Default::default()
     }
 }
@@ -178,6 +181,7 @@ fn access_only_client(row: &QueryResult) -> Result<Client, DbErr> {
         scopes: row.try_get(PREFIX, "scopes")?,
         attribute_keys: row.try_get(PREFIX, "attribute_keys")?,
         apis: row.try_get(PREFIX, "apis")?,
+        has_access_from_api: row.try_get(PREFIX, "has_access_from_api")?,
         is_public: row.try_get(PREFIX, "is_public")?,
         is_open: row.try_get(PREFIX, "is_open")?,
         is_organisation_needed: row.try_get(PREFIX, "is_organisation_needed")?,

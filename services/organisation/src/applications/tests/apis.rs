@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     applications::bookings::tests::{book, create_limited},
     entity::organisation::PLATFORM,
-    testing::violations,
+    testing::{reason, violations},
     tree::organisations::tests::locks::{behind, hold, release},
 };
 
@@ -201,5 +201,50 @@ async fn limiting_an_api_and_listing_it_wait_for_each_other_on_postgres() {
     } else {
         limiting.unwrap();
         assert_eq!(violations(listing), ["application.apis"]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn new_grants_and_spellings_wait_for_the_upgrade() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let id = create(&owner, &root).await.id;
+    let on = Application {
+        id: id.clone(),
+        device_grant: true,
+        access_from_api: true,
+        ..Default::default()
+    };
+    let role = |key: &str, permission: &str| CreateRoleRequest {
+        application_id: id.clone(),
+        key: key.to_owned(),
+        permissions: vec![permission.to_owned()],
+        ..Default::default()
+    };
+    fixture.see_last_release(0).await;
+    let mut clerk = owner
+        .roles()
+        .create_role(role("clerk", "bills.read"))
+        .await
+        .unwrap()
+        .into_inner()
+        .role
+        .unwrap();
+    clerk.permissions = vec!["Files.Read".to_owned()];
+    clerk.etag.clear();
+    let update_mask = Some(FieldMask { paths: vec!["permissions".to_owned()] });
+    let respelt = UpdateRoleRequest { role: Some(clerk), update_mask, ..Default::default() };
+    for (seconds_ago, expected) in [(0, "UPGRADE_IN_PROGRESS"), (120, "OK")] {
+        fixture.see_last_release(seconds_ago).await;
+        let tool = CreateApplicationRequest { device_grant: true, ..new(&root) };
+        let reasons = [
+            reason(update(&owner, "device_grant", on.clone()).await),
+            reason(update(&owner, "access_from_api", on.clone()).await),
+            reason(owner.applications().create_application(tool).await),
+            reason(owner.roles().create_role(role("reader", "read:bills")).await),
+            reason(owner.roles().update_role(respelt.clone()).await),
+        ];
+        assert_eq!(reasons, [expected; 5]);
     }
 }

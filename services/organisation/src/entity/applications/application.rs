@@ -75,6 +75,9 @@ pub(crate) struct Model {
     pub api_application_id: Option<Uuid>,
     /// The APIs that it can get tokens for. See [`ApiList`].
     pub apis: String,
+    /// True if access to one of those is enough for a sign-in that names it.
+    pub has_access_from_api: bool,
+    pub has_device_grant: bool,
     /// The source whose [former subjects](crate::entity::former_subject) the application gets as `sub`, or empty.
     pub subject_source: String,
     /// The keys of the attributes that it gets, separated by spaces.
@@ -243,6 +246,8 @@ impl Model {
             registration: registration.into(),
             jwt_access_tokens: self.has_jwt_access_tokens,
             organisations_claim: self.has_organisations_claim,
+            access_from_api: self.has_access_from_api,
+            device_grant: self.has_device_grant,
             apis: ApiList::parse(&self.apis).into_proto(),
             api_application_id: self
                 .api_application_id

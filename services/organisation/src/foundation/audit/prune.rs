@@ -45,8 +45,7 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
         let record = Record::of("organisation", PLATFORM, PLATFORM);
         let record = record.detail(AuditDetail::LastRemoved(last.to_string()));
         let row = usher_row(service, AuditAction::AuditPrune, record, service.clock.now());
-        chain_end::append(&tx, chain, vec![row]).await?;
-        tx.commit().await?;
+        chain_end::append_and_commit(service, tx, chain, vec![row]).await?;
     }
 }
 

@@ -2,7 +2,7 @@ use db::DbErr;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
 
-use super::chain_end::append;
+use super::chain_end::append_and_commit;
 use crate::{
     Organisations,
     entity::{
@@ -37,8 +37,7 @@ pub(crate) async fn seal(service: &Organisations) -> Result<bool, DbErr> {
         return Ok(false);
     }
     let is_full = rows.len() as u64 == BATCH;
-    append(&tx, chain, rows).await?;
-    tx.commit().await?;
+    append_and_commit(service, tx, chain, rows).await?;
     Ok(is_full)
 }
 

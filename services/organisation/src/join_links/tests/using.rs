@@ -10,11 +10,13 @@ use testkit::TestInfra;
 
 use super::{Scene, create, token, use_link};
 use crate::{
+    domain::role::BuiltIn,
     entity::invitation,
+    invitations::answers::approval_required::is_first_approver,
     invitations::tests::{
         accept, decline, invite, membership_of, policy, refuse_accounts, renew, revoke,
     },
-    testing::{metadata, reason},
+    testing::{TestService, metadata, reason},
 };
 
 testkit::on_both_databases!(
@@ -23,6 +25,7 @@ testkit::on_both_databases!(
     an_unanswered_invitation_takes_no_use_and_gets_no_further_email,
     acceptances_at_the_same_time_do_not_exceed_the_uses,
     somebody_else_approves_even_after_the_policy_has_changed,
+    a_visitor_is_never_the_first_approver,
 );
 
 async fn a_visitor_gets_an_ordinary_invitation_in_the_creators_name(test_infra: TestInfra) {
@@ -126,12 +129,12 @@ async fn acceptances_at_the_same_time_do_not_exceed_the_uses(test_infra: TestInf
         invited.push((scene.invited(&link, &pupil.email).await.id, pupil));
     }
     let answers = join_all(invited.iter().map(|(id, pupil)| accept(pupil, id))).await;
-    let late = answers.iter().position(Result::is_err).unwrap();
+    let late = &invited[answers.iter().position(Result::is_err).unwrap()].1;
     let mut reasons = Vec::from_iter(answers.into_iter().map(reason));
     reasons.sort();
-    assert_eq!(reasons, [["JOIN_LINK_FULL"; 5].as_slice(), &["OK"; 3]].concat());
-    let late = scene.pending(&invited[late].1.email).await.unwrap();
-    assert_eq!((late.diagnosis(), late.may_reissue), (DiagnosisReason::JoinLinkUnusable, false));
+    assert_eq!(reasons, [["INVITATION_EXPIRED"; 5].as_slice(), &["OK"; 3]].concat());
+    // The invitation that came too late is not in the way of another link.
+    scene.join(&scene.link().await, &late.email).await;
     assert_eq!(scene.enter(&link, "ada@school.example").await, "JOIN_LINK_FULL");
 }
 
@@ -167,6 +170,21 @@ async fn somebody_else_approves_even_after_the_policy_has_changed(test_infra: Te
     let admin = fixture.member("admin@school.example", school, &["admin"]).await;
     admin.access_requests().approve_access_request(approval).await.unwrap();
     assert_eq!(membership_of(fixture, &eve, school).await.unwrap().1, ["user"]);
+}
+
+async fn a_visitor_is_never_the_first_approver(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.platform_owner().await;
+    let organisation_id = fixture.organisation(&operator, "new", "").await.parse().unwrap();
+    let database = fixture.service.database.read();
+    for join_link_id in [None, Some(kernel::Uuid::max())] {
+        let inviter_id = kernel::PROVISIONING_ID;
+        let offer =
+            invitation::Model { organisation_id, inviter_id, join_link_id, ..Default::default() };
+        let is_first =
+            is_first_approver(database, &offer, &BuiltIn::Approver.into(), fixture.now()).await;
+        assert_eq!(is_first.unwrap(), join_link_id.is_none());
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -114,6 +114,8 @@ pub(super) fn one(
         ("organisations claim", yes_or_no(application.organisations_claim).to_owned()),
         ("API application", application.api_application_id),
         ("APIs", apis.join(", ")),
+        ("access from API", yes_or_no(application.access_from_api).to_owned()),
+        ("device grant", yes_or_no(application.device_grant).to_owned()),
         ("attribute keys", application.attribute_keys.join(" ")),
         ("subject source", application.subject_source),
         ("registration", registration.to_owned()),
@@ -203,6 +205,8 @@ limited              no
 ID token claims      no
 JWT access tokens    no
 organisations claim  no
+access from API      no
+device grant         no
 registration         nobody
 client secret        first
 callback secret      whsec_second

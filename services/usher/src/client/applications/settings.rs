@@ -59,6 +59,12 @@ pub struct Settings {
     /// Whether users' JWT access tokens list their organisations, with their permissions in the audience.
     #[arg(long, value_name = "BOOL")]
     organisations_claim: Option<bool>,
+    /// Whether access to a listed API is enough for a sign-in that names only that API, as those of assistants do.
+    #[arg(long, value_name = "BOOL")]
+    access_from_api: Option<bool>,
+    /// Whether programs without a browser can sign users in with a code (RFC 8628).
+    #[arg(long, value_name = "BOOL")]
+    device_grant: Option<bool>,
     /// Key of an attribute of members or organisations that the application gets, such as institution. Repeatable.
     #[arg(long, value_name = "KEY")]
     attribute_key: Vec<String>,
@@ -185,6 +191,8 @@ impl NewApplication {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             organisations_claim: settings.organisations_claim.unwrap_or_default(),
+            access_from_api: settings.access_from_api.unwrap_or_default(),
+            device_grant: settings.device_grant.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
             subject_source: settings.subject_source.unwrap_or_default(),
             registration: registration(settings.registration.as_deref()).into(),
@@ -229,6 +237,8 @@ impl Changes {
             ("id_token_claims", settings.id_token_claims.is_some()),
             ("jwt_access_tokens", settings.jwt_access_tokens.is_some()),
             ("organisations_claim", settings.organisations_claim.is_some()),
+            ("access_from_api", settings.access_from_api.is_some()),
+            ("device_grant", settings.device_grant.is_some()),
             ("api_application_id", settings.api_application.is_some()),
             ("apis", !settings.api.is_empty() || !settings.api_with_client_permissions.is_empty()),
             ("subject_source", settings.subject_source.is_some()),
@@ -264,6 +274,8 @@ impl Changes {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             organisations_claim: settings.organisations_claim.unwrap_or_default(),
+            access_from_api: settings.access_from_api.unwrap_or_default(),
+            device_grant: settings.device_grant.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
             subject_source: settings.subject_source.unwrap_or_default(),
             registration: registration(settings.registration.as_deref()).into(),

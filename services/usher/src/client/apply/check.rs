@@ -231,6 +231,7 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
             let group = entry.text("group_name").map(|it| it.trim().to_lowercase());
             add("group_name", &scope.join(" "), group.as_deref());
         }
+        Kind::Person if entry.is_further_invitation() => add("", "", Some(entry.key())),
         Kind::Invitation | Kind::Person => {
             add("", "", Some(entry.key()));
             let email =

@@ -21,6 +21,8 @@ pub(super) enum Kind {
     Invitation,
     /// An invitation that is accepted at once.
     Person,
+    /// Such a person's access to another application. Reading the file turns it into a further [`Self::Person`].
+    PersonAccess,
 }
 
 /// The name of a request, and the prefix of the resource's fields in it.
@@ -48,7 +50,7 @@ impl Kind {
             Self::Booking => "bookings",
             Self::ServiceAccount => "service_accounts",
             Self::Membership => "memberships",
-            Self::Access => "access",
+            Self::Access | Self::PersonAccess => "access",
             Self::Directory => "directories",
             Self::SocialProvider => "social_providers",
             Self::GroupMapping => "group_mappings",
@@ -64,6 +66,7 @@ impl Kind {
             Self::Application => &[Self::ApplicationRole],
             Self::ServiceAccount => &[Self::Membership],
             Self::Membership => &[Self::Access],
+            Self::Person => &[Self::PersonAccess],
             _ => &[],
         }
     }
@@ -93,6 +96,7 @@ impl Kind {
             Self::Booking => &[ORGANISATION, APPLICATION],
             Self::Membership => &[ACCOUNT, ORGANISATION],
             Self::Access => &[ACCOUNT, ORGANISATION, APPLICATION],
+            Self::PersonAccess => &[("user_id", None), APPLICATION],
             _ => &[],
         }
     }
@@ -102,7 +106,7 @@ impl Kind {
         match self {
             Self::Organisation => ("Organisation", &[]),
             Self::Role => (self.create().0, &["application_id", "given_below", "applies_below"]),
-            Self::ApplicationRole => (self.create().0, &["organisation_id"]),
+            Self::ApplicationRole | Self::PersonAccess => (self.create().0, &["organisation_id"]),
             Self::Membership => {
                 (self.create().0, &["is_service_account", "valid_from", "expires_at"])
             }
@@ -124,7 +128,7 @@ impl Kind {
             Self::Booking => ("BookApplicationRequest", ""),
             Self::ServiceAccount => ("CreateServiceAccountRequest", ""),
             Self::Membership => ("CreateMembershipRequest", ""),
-            Self::Access => ("GrantApplicationAccessRequest", ""),
+            Self::Access | Self::PersonAccess => ("GrantApplicationAccessRequest", ""),
             Self::Directory => ("CreateDirectoryRequest", "directory."),
             Self::SocialProvider => ("CreateSocialProviderRequest", "social_provider."),
             Self::GroupMapping => ("CreateGroupMappingRequest", "group_mapping."),
@@ -140,7 +144,7 @@ impl Kind {
             Self::Application => ("UpdateApplicationRequest", "application."),
             Self::ServiceAccount => ("SetServiceAccountScopesRequest", ""),
             Self::Membership => ("UpdateMembershipRequest", "membership."),
-            Self::Access => self.create(),
+            Self::Access | Self::PersonAccess => self.create(),
             Self::Directory => ("UpdateDirectoryRequest", "directory."),
             Self::SocialProvider => ("UpdateSocialProviderRequest", "social_provider."),
             Self::GroupMapping => ("UpdateGroupMappingRequest", "group_mapping."),

@@ -20,6 +20,27 @@ use super::{
 };
 use crate::client::credentials::Credentials;
 
+/// Turns each table `people.KEY.access.APPLICATION` into another invitation of that person, with the key
+/// `KEY-APPLICATION`. The provisioning account may grant nothing to a person, so they accept each application.
+pub(super) fn invite_again_for_access(entries: &mut Vec<Entry>) {
+    let all_access =
+        Vec::from_iter(entries.extract_if(.., |entry| entry.kind == Kind::PersonAccess));
+    for mut access in all_access {
+        let is_theirs =
+            |entry: &&Entry| entry.kind == Kind::Person && entry.keys == access.keys[..1];
+        // A person with an empty address is left out.
+        let Some(person) = entries.iter().find(is_theirs) else { continue };
+        access.settings.retain(|setting| setting.path != "user_id");
+        for roles in access.settings.iter_mut().filter(|setting| setting.path == "roles") {
+            "application_roles".clone_into(&mut roles.path);
+        }
+        let copied = ["organisation_id", "email", "password", "roles"];
+        access.settings.extend(copied.into_iter().filter_map(|path| person.setting(path)).cloned());
+        access.keys[1] = access.keys.join("-");
+        entries.push(Entry { kind: Kind::Person, ..access });
+    }
+}
+
 fn password(entry: &Entry) -> Option<&SecretString> {
     match &entry.setting("password")?.given {
         Given::Secret(password) => Some(password),

@@ -50,6 +50,7 @@ impl Remote {
         check_domain(file, entry, problems);
         let (path, value) = match entry.kind {
             Kind::Organisation => return self.check_depth(file, entry, problems).await,
+            Kind::Person if entry.is_further_invitation() => return Ok(()),
             Kind::Invitation | Kind::Person => return self.check_invitee(entry, problems).await,
             Kind::ServiceAccount => ("name", entry.text("name").or(Some(entry.key()))),
             Kind::Directory => ("issuer", entry.text("issuer")),

@@ -111,7 +111,9 @@ impl Remote {
             (request, path)
         };
         let path = match entry.kind {
-            Kind::Booking | Kind::Membership | Kind::Access => return Vec::new(),
+            Kind::Booking | Kind::Membership | Kind::Access | Kind::PersonAccess => {
+                return Vec::new();
+            }
             Kind::Role | Kind::ApplicationRole => "key",
             Kind::Application => "organisation_id",
             Kind::Invitation | Kind::Person => "invitation.organisation_id",

@@ -1,4 +1,4 @@
-//! The manual's recipes for several APIs and for MCP work as they stand, with their libraries' checks.
+//! The manual's recipes for several APIs, MCP and the device grant work as they stand, with their libraries' checks.
 
 use std::{collections::BTreeMap, fs, path::Path, process::Stdio, time::Duration};
 
@@ -54,7 +54,6 @@ async fn an_express_api_requires_scopes_and_exchanges_its_token() {
 #[ignore = "long, needs Chromium, MCP: cargo xtask test --all"]
 async fn the_mcp_client_finds_usher_through_its_server_and_calls_a_tool() {
     let recipe = Recipe::start("mcp", "USHER_TEST_MCP").await;
-    recipe.grant("assistant", "user").await;
     recipe.grant("invoices", "clerk").await;
 
     let browser = recipe.sign_in().await;
@@ -74,6 +73,27 @@ async fn the_mcp_client_finds_usher_through_its_server_and_calls_a_tool() {
     recipe.grant("invoices", "user").await;
     browser.open(&format!("{}refresh", recipe.url)).await;
     browser.sees("Sign in to Assistant?").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, express-oauth2-jwt-bearer: cargo xtask test --all"]
+async fn a_terminal_signs_in_with_the_device_grant() {
+    let recipe = Recipe::start("device-grant", "USHER_TEST_EXPRESS_BEARER").await;
+    recipe.grant("reports", "user").await;
+
+    let browser = Browser::start("en").await;
+    browser.open(&recipe.url).await;
+    let shown = result(&browser).await;
+    let words = Vec::from_iter(shown.as_str().expect("a text").split([' ', ',']));
+    browser.open(words[1]).await;
+    browser.sign_in(ADA).await;
+    browser.fill("code", words.last().expect("a code")).await;
+    browser.press("Continue").await;
+    browser.sees("Sign in to Reports?").await;
+    browser.check("device-consent").await;
+    browser.press("Continue").await;
+    browser.sees("The program is signed in").await;
+    assert_eq!(recipe.refresh(&browser).await["email"], ADA);
 }
 
 /// A page of the manual at work: its TOML is applied, and its JavaScript runs until this is dropped.

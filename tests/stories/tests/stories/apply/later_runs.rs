@@ -350,3 +350,29 @@ async fn a_plan_notes_an_expiring_sso_secret() {
     let past = json!({"client_secret_expires_on": "2021-01-01"});
     assert_eq!(owner.patch(&path, &past).await.expect(200)["is_secret_expiring"], true);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_person_gets_several_applications_in_one_organisation() {
+    let platform = stories::Platform::up(&[super::PROVISIONING]).await;
+    let mut file = format!(
+        "[organisations.acme]\ndisplay_name = 'Acme'\n\
+         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\npublic = true\n\
+         [applications.wiki]\norganisation = 'acme'\ndisplay_name = 'Wiki'\npublic = true\nroles.editor = {{}}\n\
+         [people.nobody]\norganisation = 'acme'\nemail = ''\naccess.shop.roles = ['user']\n\
+         [people.grace]\norganisation = 'acme'\nemail = 'grace@example.com'\npassword = '{PASSWORD}'\n\
+         access.shop.roles = ['user']\n"
+    );
+    Pipeline::new(&platform, &file).ids().await;
+    file.push_str("access.wiki.roles = ['editor']\n");
+    let pipeline = Pipeline::new(&platform, &file);
+    let ids = pipeline.ids().await;
+    pipeline.expect(0, &["--dry-run"]).await;
+    let owner = platform.owner().await;
+    let organisation = &ids["organisations.acme"];
+    for (application, role) in [("applications.shop", "user"), ("applications.wiki", "editor")] {
+        let path =
+            format!("/api/organisations/{organisation}/applications/{}/access", ids[application]);
+        let access = &owner.get(&path).await.expect(200)["access"][0];
+        assert_eq!([&access["email"], &access["roles"][0]], ["grace@example.com", role]);
+    }
+}

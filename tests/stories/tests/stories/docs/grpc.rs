@@ -21,6 +21,20 @@ static OWN_CALLER: LazyLock<Regex> = LazyLock::new(|| {
 static ONLY_SCOPE: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"Needs the scope `([^`]+)`(\.|, which)").unwrap());
 
+/// The calls that most platform services need, with what each is for.
+const COMMON: [(&str, &str); 10] = [
+    ("IssueServiceToken", "Get the token for all other calls"),
+    ("CreateInvitation", "Invite a person"),
+    ("ListInvitations", "List an organisation's invitations"),
+    ("ReissueInvitation", "Send an invitation again"),
+    ("CheckPermission", "Ask whether somebody may do something"),
+    ("ListPermittedOrganisations", "Ask where they may do it"),
+    ("ListMemberships", "List an organisation's members"),
+    ("RemoveMembership", "Remove a member"),
+    ("OnboardOrganisation", "Create a customer, and invite its first owner"),
+    ("WatchChanges", "Follow all changes"),
+];
+
 #[test]
 fn the_grpc_reference_is_current() {
     let mut services: Vec<_> =
@@ -43,8 +57,10 @@ fn the_grpc_reference_is_current() {
             internal.push_str(&section(&format!("{name} (internal)"), service, about, &reserved));
         }
     }
-    for name in ["ListPermittedOrganisations", "OnboardOrganisation", "RetryDeliveries"] {
+    let mut common = String::new();
+    for (name, task) in COMMON {
         assert!(platform.contains(&format!("#### {name}\n")), "{name} is for platform services");
+        writeln!(common, "| {task} | [`{name}`](#{}) |", name.to_lowercase()).unwrap();
     }
     for name in ["GetClient", "ClaimDelivery", "GetInvitationMail", "CreateGroup", "PurgeAccount"] {
         assert!(internal.contains(&format!("#### {name}\n")), "{name} is internal");
@@ -55,6 +71,7 @@ fn the_grpc_reference_is_current() {
          links to its proto file, where comments describe the fields. [Internal RPCs](#internal-rpcs) come last.\n\n\
          The identity, organisation and notification services each serve the package of their name. They also serve \
          their part of `usher.operations.v1`, `grpc.health.v1`, and reflection (`v1` and `v1alpha`).\n\n\
+         ## Common calls\n\n| Task | RPC |\n|---|---|\n{common}\n\
          ## RPCs for platform services\n\n\
          | Service | Package |\n|---|---|\n{contents}{platform}\n\
          ## Internal RPCs\n\n\

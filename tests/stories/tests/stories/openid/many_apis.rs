@@ -304,7 +304,7 @@ pub async fn register_at_platform(scene: &Scene, mut settings: Value) -> Applica
     Application { id, secret: text(&created["client_secret"]) }
 }
 
-fn error_of(reply: &Reply) -> String {
+pub fn error_of(reply: &Reply) -> String {
     assert_eq!(reply.status, 400, "{reply:?}");
     text(&serde_json::from_str::<Value>(&reply.body).expect("JSON")["error"])
 }

@@ -155,12 +155,16 @@ impl Scene {
 
     /// Signs Ada in to an application. `query` has the scopes and what else the application asks for.
     pub async fn sign_in(&self, application: &Application, query: &str) -> Tokens {
-        let url = Url::parse(&self.owner.url(&request(application, query))).expect("a URL");
+        self.redeem(application, &self.confirm(&request(application, query)).await).await
+    }
+
+    /// Sends the consent page of the authorisation request at this path.
+    pub async fn confirm(&self, path: &str) -> Reply {
+        let url = Url::parse(&self.owner.url(path)).expect("a URL");
         let mut form: Vec<_> = url.query_pairs().collect();
         form.push(("confirmed".into(), "yes".into()));
         let confirm = self.http.post(self.owner.url("/oauth2/authorize")).form(&form);
-        let reply = send(confirm.header("cookie", &self.cookie)).await;
-        self.redeem(application, &reply).await
+        send(confirm.header("cookie", &self.cookie)).await
     }
 
     /// Exchanges the code with which a browser has come back to the application.

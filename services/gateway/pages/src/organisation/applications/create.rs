@@ -142,6 +142,8 @@ pub(super) async fn create(
         id_token_claims: typed.id_token_claims,
         jwt_access_tokens: typed.jwt_access_tokens,
         organisations_claim: typed.organisations_claim,
+        access_from_api: typed.access_from_api,
+        device_grant: typed.device_grant,
         attribute_keys: lines(typed.attribute_keys()),
         api_application_id: typed.api_application_id.clone().unwrap_or_default(),
         ..Default::default()

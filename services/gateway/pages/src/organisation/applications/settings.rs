@@ -73,6 +73,8 @@ impl Settings {
             "id_token_claims",
             "jwt_access_tokens",
             "organisations_claim",
+            "access_from_api",
+            "device_grant",
             "api_application_id",
             "subject_source",
             "attribute_keys",
@@ -256,6 +258,14 @@ impl Settings {
             (
                 "organisations_claim",
                 tick("application-claim", typed.organisations_claim, stored.organisations_claim),
+            ),
+            (
+                "access_from_api",
+                tick("application-api-access", typed.access_from_api, stored.access_from_api),
+            ),
+            (
+                "device_grant",
+                tick("application-device-grant", typed.device_grant, stored.device_grant),
             ),
             ("api_application_id", is_api_changed.then(|| now(&api))),
             (

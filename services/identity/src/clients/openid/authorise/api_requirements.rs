@@ -16,6 +16,25 @@ use crate::{
     error::Error,
 };
 
+/// Gives a client the person's access to an API, with its MFA policy, in place of its own. Returns the API's name.
+///
+/// From now on, `request` asks about the API.
+pub(super) async fn take_access(
+    identity: &Identity,
+    client: &mut Client,
+    request: &mut GetClientRequest,
+    target: Target,
+) -> Result<String, Error> {
+    let api =
+        target.read(identity, client, request.clone()).await?.ok_or(Error::ApplicationNotFound)?;
+    request.client_id = api.id.to_string();
+    client.access = api.access;
+    client.has_more_access = api.has_more_access;
+    client.policy = api.policy;
+    client.application.open = api.application.open;
+    Ok(api.application.display_name)
+}
+
 /// Adds the requirements of the APIs to a sign-in. Returns the refusal if the person cannot use one of them.
 ///
 /// `client` gets their MFA policies. For a sign-in for one organisation, it keeps only the access where all APIs work.
@@ -64,9 +83,14 @@ pub(super) async fn apply(
     Ok(None)
 }
 
-/// Returns the sorted names of all listed APIs, for the consent page. A refresh token yields tokens for each of them.
-pub(super) async fn list_names(identity: &Identity, client: &Client) -> Result<Vec<String>, Error> {
-    let apis = read_all(identity, client, &Target::all(client), &Default::default()).await?;
+/// Returns the sorted names of the APIs for which a refresh token will yield tokens, for the consent page.
+pub(super) async fn list_names(
+    identity: &Identity,
+    client: &Client,
+    wanted: &Parameters,
+) -> Result<Vec<String>, Error> {
+    let targets = wanted.access_api.map_or_else(|| Target::all(client), |only| vec![only]);
+    let apis = read_all(identity, client, &targets, &Default::default()).await?;
     let mut names =
         Vec::from_iter(apis.into_iter().flatten().map(|it| it.application.display_name));
     names.sort();

@@ -5,7 +5,10 @@ use kernel::{Uuid, parse_id};
 
 use crate::{
     Identity,
-    clients::openid::client::{self, Client},
+    clients::openid::{
+        client::{self, Client},
+        parameters::Parameters,
+    },
     error::Error,
 };
 
@@ -16,8 +19,9 @@ pub(super) async fn list(
     identity: &Identity,
     client: &Client,
     user: Uuid,
-    search: &str,
+    wanted: &Parameters,
 ) -> Result<OrganisationNeeded, Error> {
+    let search = &wanted.organisation_search;
     let choice = |client: &Client| OrganisationNeeded {
         organisations: client.organisations(),
         has_more: client.has_more_access,
@@ -26,7 +30,7 @@ pub(super) async fn list(
         return Ok(choice(client));
     }
     let request = GetClientRequest {
-        client_id: client.id.to_string(),
+        client_id: wanted.access_api.map_or(client.id, |api| api.id).to_string(),
         user_id: user.to_string(),
         organisation_id: parse_id(search).map(|id| id.to_string()).unwrap_or_default(),
         query: search.to_owned(),

@@ -12,12 +12,17 @@ use crate::{
         organisations_claim::OrganisationsClaim,
         terms::GrantTerms,
     },
-    domain::client_scope::{self, OPENID, without_permissions},
+    domain::{
+        client_scope::{self, OPENID, without_permissions},
+        grant_refusal::GrantRefusal,
+    },
     entity::client_session,
     error::Error,
 };
 
 const NO_CONSENT: &str = "the API was listed after the person's consent; sign in again";
+const ONE_API: &str =
+    "the sign-in is only for the API that it has named; sign in again with this one";
 
 /// An access token, and the scopes that it has.
 pub(super) struct ScopedToken {
@@ -47,9 +52,14 @@ pub(super) async fn write(
         if let Some(target) = named.map(Some).or(audience.map(|id| Target::of_audience(client, id)))
         {
             let target = target.ok_or(Error::TargetInvalid(NOT_LISTED))?;
+            if session.access_api_id.is_some_and(|only| only != target.id) {
+                return Err(Error::TargetInvalid(ONE_API));
+            }
             if target.id != client.id && !session.has_consent_for(target.id) {
                 // Clients begin a new sign-in after `invalid_grant`. One that names no API has no other way on.
-                return Err(name.map_or(Error::GrantInvalid, |_| Error::TargetInvalid(NO_CONSENT)));
+                return Err(name.map_or(Error::GrantInvalid(GrantRefusal::NoConsent), |_| {
+                    Error::TargetInvalid(NO_CONSENT)
+                }));
             }
             let access = find_access(identity, client, session, target, wanted).await?;
             let key = keys::signing(identity, access.algorithm).await?;
@@ -79,9 +89,15 @@ async fn find_access(
     let api = api.ok_or(Error::TargetInvalid(NOT_LISTED))?;
     if let Some(why) = target.find_obstacle(&api, session) {
         // Such a sign-in has lost its purpose, and clients begin a new one only after `invalid_grant`.
-        let is_only_for_api = !session.has_scope(OPENID) && session.api_id == Some(target.id);
-        return Err(if is_only_for_api { Error::GrantInvalid } else { Error::TargetInvalid(why) });
+        let is_only_for_api = session.access_api_id.is_some()
+            || !session.has_scope(OPENID) && session.api_id == Some(target.id);
+        return Err(if is_only_for_api {
+            GrantRefusal::AccessLost.into()
+        } else {
+            Error::TargetInvalid(why)
+        });
     }
-    let requested = listed_apis::narrow(listed_apis::requested_by(session), wanted);
+    let requested =
+        listed_apis::narrow(identity, client, listed_apis::requested_by(session), wanted).await?;
     Ok(ApiAccess::new(target, client, api, session, requested))
 }

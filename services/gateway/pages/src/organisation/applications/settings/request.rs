@@ -36,6 +36,9 @@ pub(super) fn update(
         fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
     }
     fields.extend(form.texts("shows_organisations_claim").next().map(|_| "organisations_claim"));
+    if form.texts("shows_grants").next().is_some() {
+        fields.extend(["access_from_api", "device_grant"]);
+    }
     if typed.registration != ApplicationRegistration::Unspecified {
         fields.push("registration");
     }
@@ -69,6 +72,8 @@ pub(super) fn update(
             id_token_claims: typed.id_token_claims,
             jwt_access_tokens: typed.jwt_access_tokens,
             organisations_claim: typed.organisations_claim,
+            access_from_api: typed.access_from_api,
+            device_grant: typed.device_grant,
             api_application_id: typed.api_application_id.clone().unwrap_or_default(),
             subject_source: typed.subject_source().to_owned(),
             attribute_keys: lines(typed.attribute_keys()),

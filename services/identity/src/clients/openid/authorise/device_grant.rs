@@ -1,0 +1,193 @@
+//! The device grant (RFC 8628): an application without a browser signs a person in, who approves it in theirs.
+//!
+//! 1. The application's request is stored with a device login ([`start`]).
+//! 2. The person enters its code ([`find`]), and passes the usual authorisation with the stored request ([`resume`]).
+//! 3. Their consent stores a sign-in with the identifier of the device login ([`approve`]).
+//! 4. The application redeems the device code like an authorisation code ([`poll`]).
+
+use api::{
+    identity::v1::{
+        AuthoriseRequest, DenyDeviceAuthorisationRequest, DenyDeviceAuthorisationResponse,
+        DeviceLogin, DeviceLoginState, FindDeviceAuthorisationRequest,
+        FindDeviceAuthorisationResponse, StartDeviceAuthorisationRequest,
+        StartDeviceAuthorisationResponse,
+    },
+    organisation::v1::GetClientRequest,
+};
+use kernel::{Fields, Uuid, parse_id};
+use prost::Message as _;
+use sea_orm::{EntityTrait as _, IntoActiveModel as _};
+use service::Caller;
+
+use crate::{
+    Identity,
+    authentication::device_logins::{self, finish},
+    clients::openid::{
+        client::{self, Client},
+        parameters::Parameters,
+    },
+    domain::grant_refusal::GrantRefusal,
+    entity::{client_session, device_login},
+    error::Error,
+    foundation::device::network::ClientNetwork,
+};
+
+/// A device login that a person is authorising.
+pub(super) struct Pending {
+    pub id: Uuid,
+    pub shown: DeviceLogin,
+}
+
+/// Checks and stores an application's request, and returns its codes.
+pub(crate) async fn start(
+    identity: &Identity,
+    from: ClientNetwork,
+    request: StartDeviceAuthorisationRequest,
+) -> Result<StartDeviceAuthorisationResponse, Error> {
+    let StartDeviceAuthorisationRequest {
+        client_id,
+        client_secret,
+        scope,
+        resources,
+        organisation_id,
+        acr_values,
+        nonce,
+        ip_address: _,
+    } = request;
+    let client = authenticate(identity, &client_id, &client_secret).await?;
+    if !organisation_id.is_empty() {
+        Fields::only("organisation", parse_id(&organisation_id))?;
+    }
+    let request = AuthoriseRequest {
+        client_id: client.effective_client_id().to_owned(),
+        response_type: "code".to_owned(),
+        scope,
+        resources,
+        organisation_id,
+        acr_values,
+        nonce,
+        ..Default::default()
+    };
+    let wanted = match Parameters::read(identity, request.clone(), &client, true).await? {
+        Ok(wanted) => wanted,
+        Err(error) => {
+            return Ok(StartDeviceAuthorisationResponse { codes: None, error: Some(error) });
+        }
+    };
+    // Anybody can use a public client, so only the values that were understood are stored. Those have a bounded size.
+    let stored = AuthoriseRequest {
+        scope: wanted.scope,
+        resources: wanted.apis.iter().map(|api| api.id.urn().to_string()).collect(),
+        acr_values: wanted.strength.acr().to_owned(),
+        ..request
+    };
+    let keys = &identity.device_grant_keys;
+    let codes = device_logins::start::store(
+        identity,
+        keys,
+        from,
+        String::new(),
+        Some(stored.encode_to_vec()),
+    );
+    Ok(StartDeviceAuthorisationResponse { codes: Some(codes.await?), error: None })
+}
+
+/// Returns the application that waits with a typed code. It also knows the other kind, so that one typo counts once.
+pub(crate) async fn find(
+    identity: &Identity,
+    caller: &Caller,
+    request: FindDeviceAuthorisationRequest,
+) -> Result<FindDeviceAuthorisationResponse, Error> {
+    let FindDeviceAuthorisationRequest { user_code } = request;
+    let kinds = [&identity.device_grant_keys, &identity.login_keys];
+    let (login, code) = device_logins::find(identity, caller, &kinds, &user_code).await?;
+    if login.authorisation.is_some() && login.is_denied() {
+        return Err(Error::CodeWrong);
+    }
+    let client_id = stored_request(&login)?.client_id;
+    Ok(FindDeviceAuthorisationResponse { client_id, user_code: code.to_string() })
+}
+
+/// Denies an application's request, for the person in their browser.
+pub(crate) async fn deny(
+    identity: &Identity,
+    caller: &Caller,
+    request: DenyDeviceAuthorisationRequest,
+) -> Result<DenyDeviceAuthorisationResponse, Error> {
+    let DenyDeviceAuthorisationRequest { user_code } = request;
+    device_logins::decide(identity, caller, &identity.device_grant_keys, &user_code, false).await?;
+    Ok(DenyDeviceAuthorisationResponse {})
+}
+
+/// Replaces a request with a user code by the stored one. Only the person's own choices stay.
+pub(super) async fn resume(
+    identity: &Identity,
+    person: &Caller,
+    request: &mut AuthoriseRequest,
+) -> Result<Pending, Error> {
+    let keys = [&identity.device_grant_keys];
+    let (login, code) = device_logins::find(identity, person, &keys, &request.user_code).await?;
+    let stored = stored_request(&login)?;
+    if stored.client_id != request.client_id || login.is_denied() {
+        return Err(Error::CodeWrong);
+    }
+    let given = std::mem::replace(request, stored);
+    if request.organisation_id.is_empty() {
+        request.organisation_id = given.organisation_id;
+    }
+    request.organisation_search = given.organisation_search;
+    request.signed_in_since = given.signed_in_since;
+    request.redirect_uri = given.redirect_uri;
+    request.confirmed = given.confirmed;
+    Ok(Pending { id: login.id, shown: login.into_proto(code) })
+}
+
+/// Stores an approval with its sign-in, which has the identifier of the device login. The first decision counts.
+pub(super) async fn approve(
+    identity: &Identity,
+    sign_in: client_session::Model,
+) -> Result<(), Error> {
+    let tx = identity.database.begin().await?;
+    if !device_login::decide(&tx, sign_in.id, sign_in.session_id, true).await? {
+        return Err(Error::CodeWrong);
+    }
+    // After a double click, it is stored already.
+    db::insert_all(&tx, vec![sign_in.into_active_model()]).await?;
+    Ok(tx.commit().await?)
+}
+
+/// Returns the state and the identifier of the device login for which an application has this code.
+pub(in crate::clients::openid) async fn poll(
+    identity: &Identity,
+    client_id: &str,
+    client_secret: &str,
+    device_code: &str,
+) -> Result<(DeviceLoginState, Uuid), Error> {
+    let client = authenticate(identity, client_id, client_secret).await?;
+    let id = identity.device_grant_keys.device.open(device_code).ok_or(GrantRefusal::Unknown)?.id;
+    let Some(login) = device_login::Entity::find_by_id(id).one(identity.database.read()).await?
+    else {
+        return Ok((DeviceLoginState::Expired, id));
+    };
+    if stored_request(&login)?.client_id != client.effective_client_id() {
+        return Err(GrantRefusal::WrongClient.into());
+    }
+    Ok((finish::poll(identity, &login).await?, id))
+}
+
+/// Returns the application that has this secret, if it may use the device grant.
+async fn authenticate(identity: &Identity, client_id: &str, secret: &str) -> Result<Client, Error> {
+    let request = GetClientRequest {
+        client_id: client_id.to_owned(),
+        client_secret: secret.to_owned(),
+        ..Default::default()
+    };
+    let client = client::authenticate(identity, request).await?;
+    if client.application.device_grant { Ok(client) } else { Err(Error::DeviceGrantOff) }
+}
+
+/// Returns the request of a device login. It is empty for a sign-in to Usher itself.
+fn stored_request(login: &device_login::Model) -> Result<AuthoriseRequest, Error> {
+    AuthoriseRequest::decode(login.authorisation.as_deref().unwrap_or_default())
+        .map_err(|error| Error::Internal(error.to_string()))
+}

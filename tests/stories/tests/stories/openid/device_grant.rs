@@ -1,0 +1,130 @@
+//! A program without a browser signs Ada in with a code.
+
+use api::identity::v1::{
+    DeviceLoginState, FinishDeviceLoginRequest, StartDeviceLoginRequest,
+    device_login_service_client::DeviceLoginServiceClient,
+};
+use kernel::Duration;
+use serde_json::{Value, json};
+use service::RawSettings;
+use stories::{Platform, stopped_clock};
+
+use super::{
+    many_apis::error_of,
+    scene::{Application, CALLBACK, Reply, Scene, Tokens, claims_of, send, text},
+};
+
+/// The codes of a device grant, and the path at which Ada authorises it.
+struct Started {
+    device_code: String,
+    user_code: String,
+    path: String,
+}
+
+impl Scene {
+    async fn start_device(&self, application: &Application, form: &[(&str, &str)]) -> Started {
+        let codes: Value = self.call(application, "device", form).await.json();
+        let user_code = text(&codes["user_code"]);
+        let path = self.open(&format!("/device?code={}", user_code.to_lowercase())).await.location;
+        Started { device_code: text(&codes["device_code"]), user_code, path }
+    }
+
+    async fn poll(&self, application: &Application, device_code: &str) -> Reply {
+        let form = [("grant_type", kernel::DEVICE_GRANT), ("device_code", device_code)];
+        self.call(application, "token", &form).await
+    }
+
+    async fn post_as_ada(&self, path: &str, form: &[(&str, &str)]) -> Reply {
+        send(self.http.post(self.owner.url(path)).form(form).header("cookie", &self.cookie)).await
+    }
+}
+
+const OPENID: [(&str, &str); 1] = [("scope", "openid")];
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
+    let platform = Platform::embedded(RawSettings::default(), Some(stopped_clock())).await;
+    let mut scene = Scene::on(platform).await;
+    let plain = scene.register_for_ada(json!({})).await;
+    assert_eq!(error_of(&scene.call(&plain, "device", &OPENID).await), "unauthorized_client");
+    let tool = scene.register(json!({ "device_grant": true, "organisation_needed": true })).await;
+    assert_eq!(error_of(&scene.call(&tool, "device", &[]).await), "invalid_scope");
+
+    let started = scene.start_device(&tool, &OPENID).await;
+    let code = &started.device_code;
+    assert_eq!(error_of(&scene.poll(&tool, code).await), "authorization_pending");
+    assert_eq!(error_of(&scene.poll(&tool, code).await), "slow_down");
+    assert_eq!(scene.confirm(&started.path).await.status, 403, "Ada has no access");
+    for organisation in [&scene.trust, &scene.school] {
+        scene.grant(&tool, organisation, "editor").await;
+    }
+    assert!(scene.open(&started.path).await.body.contains("School"));
+    // The address bar cannot add a scope, or confirm.
+    let chosen =
+        format!("{}&organisation={}&scope=openid+email&confirmed=yes", started.path, scene.school);
+    let consent = scene.open(&chosen).await.body;
+    for fact in ["Sign in to Wiki?", &started.user_code, "127.0.0.1"] {
+        assert!(consent.contains(fact), "{fact}: {consent}");
+    }
+    for _double_click in 0..2 {
+        let approved = scene.confirm(chosen.trim_end_matches("&confirmed=yes")).await;
+        assert!(approved.body.contains("The program is signed in"), "{approved:?}");
+    }
+    let answer = scene.poll(&tool, code).await;
+    assert_eq!(answer.json()["scope"], "openid");
+    let tokens = Tokens::of(&answer);
+    assert_eq!(claims_of(&tokens.id)["organisation_id"], scene.school);
+    assert_eq!(error_of(&scene.poll(&tool, code).await), "invalid_grant");
+
+    let denied = scene.start_device(&tool, &OPENID).await;
+    assert_eq!(
+        scene.post_as_ada("/device/answer", &[("state", &denied.user_code)]).await.status,
+        200
+    );
+    let chosen = format!("{}&organisation={}", denied.path, scene.school);
+    assert!(scene.confirm(&chosen).await.location.starts_with("/device?"));
+    assert_eq!(error_of(&scene.poll(&tool, &denied.device_code).await), "access_denied");
+
+    let strong = scene.start_device(&tool, &[OPENID[0], ("acr_values", "3")]).await;
+    let challenge = scene.confirm(&strong.path).await;
+    assert!(
+        challenge.status == 303 && challenge.location.starts_with("/second-factor"),
+        "{challenge:?}"
+    );
+    scene.pass(Duration::minutes(10)).await;
+    assert_eq!(error_of(&scene.poll(&tool, &strong.device_code).await), "expired_token");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_devices_codes_work_only_for_their_own_client() {
+    let scene = Scene::set().await;
+    let tool = scene.register_for_ada(json!({ "device_grant": true })).await;
+    let other = scene.register_for_ada(json!({ "device_grant": true })).await;
+    let started = scene.start_device(&tool, &OPENID).await;
+    assert_eq!(error_of(&scene.poll(&other, &started.device_code).await), "invalid_grant");
+    let as_other = scene.confirm(&started.path.replace(&tool.id, &other.id)).await;
+    assert!(as_other.location.starts_with("/device?"), "{as_other:?}");
+    let (before, _) = started.path.split_once("&redirect_uri=").expect("a redirect URL");
+    assert_eq!(scene.confirm(&format!("{before}&redirect_uri={CALLBACK}")).await.status, 400);
+
+    // `usher login` would give the program all of Ada's rights.
+    let approval = [("code", started.user_code.as_str()), ("decision", "approve")];
+    assert_eq!(scene.post_as_ada("/device", &approval).await.status, 422);
+    scene.confirm(&started.path).await;
+    let mut logins = DeviceLoginServiceClient::new(scene.platform.identity());
+    let request = FinishDeviceLoginRequest { device_code: started.device_code.clone() };
+    let finished = logins.finish_device_login(request).await.expect("an answer").into_inner();
+    assert_eq!(finished.state(), DeviceLoginState::Expired);
+    let login = logins
+        .start_device_login(StartDeviceLoginRequest::default())
+        .await
+        .expect("codes")
+        .into_inner();
+    assert_eq!(error_of(&scene.poll(&tool, &login.device_code).await), "invalid_grant");
+
+    let waiting = scene.start_device(&tool, &OPENID).await;
+    let path = format!("/api/applications/{}", tool.id);
+    scene.owner.patch(&path, &json!({ "device_grant": false })).await.expect(200);
+    assert_eq!(scene.confirm(&waiting.path).await.status, 400);
+    assert_eq!(error_of(&scene.poll(&tool, &started.device_code).await), "unauthorized_client");
+}
