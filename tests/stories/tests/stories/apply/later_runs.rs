@@ -353,11 +353,13 @@ async fn a_plan_notes_an_expiring_sso_secret() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_gets_several_applications_in_one_organisation() {
+    const REDIRECT: &str = "redirect_urls = ['http://localhost/callback']\n";
     let platform = stories::Platform::up(&[super::PROVISIONING]).await;
     let mut file = format!(
         "[organisations.acme]\ndisplay_name = 'Acme'\n\
-         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\npublic = true\n\
-         [applications.wiki]\norganisation = 'acme'\ndisplay_name = 'Wiki'\npublic = true\nroles.editor = {{}}\n\
+         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\npublic = true\n{REDIRECT}\
+         [applications.wiki]\norganisation = 'acme'\ndisplay_name = 'Wiki'\npublic = true\n{REDIRECT}\
+         roles.editor = {{}}\n\
          [people.nobody]\norganisation = 'acme'\nemail = ''\naccess.shop.roles = ['user']\n\
          [people.grace]\norganisation = 'acme'\nemail = 'grace@example.com'\npassword = '{PASSWORD}'\n\
          access.shop.roles = ['user']\n"
