@@ -205,6 +205,22 @@ async fn limiting_an_api_and_listing_it_wait_for_each_other_on_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn access_from_an_api_bypasses_neither_a_clients_permissions_nor_its_bookings() {
+    let fixture = TestService::set(TestInfra::sqlite().await).await;
+    let operator = fixture.platform_owner().await;
+    let platform = PLATFORM.to_string();
+    let api = create(&operator, &platform).await.id;
+    let assistant = CreateApplicationRequest { access_from_api: true, ..new(&platform) };
+    for request in [
+        CreateApplicationRequest { apis: vec![entry(&api, true)], ..assistant.clone() },
+        CreateApplicationRequest { limited: true, ..assistant },
+    ] {
+        let refused = operator.applications().create_application(request).await;
+        assert_eq!(violations(refused), ["access_from_api"]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn new_grants_and_spellings_wait_for_the_upgrade() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
