@@ -52,6 +52,9 @@ impl Telemetry {
     /// Traces have identifiers even without a collector. So the log lines of one request can be found
     /// together.
     pub fn start(settings: &Settings) -> anyhow::Result<Self> {
+        if let Some(log) = &settings.security_log {
+            log.claim_stdout()?;
+        }
         let name = settings.process_kind.name();
         let service = if name == "usher" { name.to_owned() } else { format!("usher-{name}") };
         let resource = resource(&service);

@@ -3,17 +3,21 @@
 //! It does not use `tracing`, so neither the log's filter and format nor the traces apply to it.
 
 use std::{
-    fs::OpenOptions,
+    fs::{File, OpenOptions},
     io::{self, Write as _},
-    os::unix::fs::OpenOptionsExt as _,
-    path::PathBuf,
+    os::{fd::AsFd as _, unix::fs::OpenOptionsExt as _},
+    path::{Path, PathBuf},
     str::FromStr,
+    sync::{Mutex, OnceLock, PoisonError},
 };
 
 use kernel::Time;
 use serde_json::{Map, Value};
 
 use super::metrics::Counter;
+
+/// The standard output that the process was started with, once the security log has claimed it.
+static STDOUT: OnceLock<Mutex<File>> = OnceLock::new();
 
 /// Where the security log is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,13 +34,27 @@ impl FromStr for SecurityLog {
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         match text {
             "stdout" => Ok(Self::Stdout),
-            path if path.starts_with('/') => Ok(Self::File(path.into())),
-            _ => Err("it is neither stdout nor an absolute path"),
+            path if !path.starts_with('/') => Err("it is neither stdout nor an absolute path"),
+            path if Path::new(path).parent().is_some_and(Path::is_dir) => {
+                Ok(Self::File(path.into()))
+            }
+            _ => Err("its folder does not exist"),
         }
     }
 }
 
 impl SecurityLog {
+    /// Keeps the standard output for the log, if it is written there. All that a server prints then goes to the
+    /// standard error, such as the first owner's password.
+    pub(super) fn claim_stdout(&self) -> io::Result<()> {
+        if *self == Self::Stdout {
+            let original = io::stdout().as_fd().try_clone_to_owned()?;
+            STDOUT.get_or_init(|| Mutex::new(original.into()));
+            rustix::stdio::dup2_stdout(io::stderr())?;
+        }
+        Ok(())
+    }
+
     /// Writes an event with the members of the object `attributes`. Those that are null or empty are left out.
     ///
     /// A failure is logged and counted. It never fails the caller, whose work is done already.
@@ -58,7 +76,12 @@ impl SecurityLog {
     /// Writes a line with one call, so that the lines of several threads and processes do not mix.
     fn append(&self, line: &[u8]) -> io::Result<()> {
         match self {
-            Self::Stdout => io::stdout().lock().write_all(line),
+            Self::Stdout => match STDOUT.get() {
+                Some(claimed) => {
+                    claimed.lock().unwrap_or_else(PoisonError::into_inner).write_all(line)
+                }
+                None => io::stdout().write_all(line),
+            },
             // Opening it for each line follows a rotation, without a signal.
             Self::File(path) => {
                 OpenOptions::new().create(true).append(true).mode(0o640).open(path)?.write_all(line)
@@ -67,7 +90,7 @@ impl SecurityLog {
     }
 }
 
-pub(super) fn lost_lines() -> Counter {
+fn lost_lines() -> Counter {
     Counter::new(
         "usher_security_log_lost_lines",
         "Lines of the security log that could not be written",
@@ -93,6 +116,8 @@ mod tests {
         let expected =
             json!({ "timestamp": "1970-01-01T00:00:00Z", "event.name": "second", "text": "a\nb" });
         assert_eq!(serde_json::from_str::<Value>(&text).unwrap(), expected);
-        assert!("security.jsonl".parse::<SecurityLog>().is_err());
+        for wrong in ["security.jsonl", "/no/such/folder/security.jsonl"] {
+            assert!(wrong.parse::<SecurityLog>().is_err(), "{wrong}");
+        }
     }
 }

@@ -24,8 +24,8 @@ use gateway_web::{
         problem::Problem,
         routing::{get_post, post},
     },
-    notice::notice,
-    openid::authorisation::device_path,
+    notice::{notice, notice_with_help},
+    openid::{authorisation::device_path, reply::GONE_BACK},
     page, translate,
 };
 use service::Auth;
@@ -117,7 +117,10 @@ async fn deny_application(
     let code = form.text("state");
     let request = DenyDeviceAuthorisationRequest { user_code: code.to_owned() };
     match gateway.open_id(person).deny_device_authorisation(request).await {
-        Ok(_) => Ok(notice(StatusCode::OK, "device-denied", Some("/"))),
+        Ok(_) if form.text("error_description") == GONE_BACK => {
+            Ok(notice(StatusCode::OK, "device-denied", Some("/")))
+        }
+        Ok(_) => Ok(notice_with_help(StatusCode::FORBIDDEN, "device-no-access")),
         Err(status) => refused(code, status.into()),
     }
 }

@@ -97,7 +97,7 @@ pub(super) async fn authorise(
             let is_silent = prompts(&parameters, "none");
             return Ok(if is_silent { back } else { just_joined::forget(&gateway, back) });
         }
-        Next::DeviceApproved(_) => notice(StatusCode::OK, "device-approved", Some("/account")),
+        Next::DeviceApproved(_) => notice(StatusCode::OK, "device-granted", None),
         Next::Error(AuthorisationError { error, description }) => {
             return Ok(reply.refuse(&error, &description));
         }

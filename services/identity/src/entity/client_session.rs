@@ -31,7 +31,7 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// The listed API that the tokens are for, unless a token request names another.
     pub api_id: Option<Uuid>,
-    /// The same API, if access to it counts in place of access to the application. Then the tokens are for no other.
+    /// Set if the person is admitted by their access to the API in `api_id`. The tokens are then only for that API.
     pub access_api_id: Option<Uuid>,
     /// The APIs that a public client could reach at the sign-in, separated by spaces.
     /// `None` for other clients, and for sign-ins through releases up to 0.5.0.

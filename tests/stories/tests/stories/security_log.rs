@@ -41,7 +41,7 @@ async fn check(platform: Platform, writers: &[&str]) {
         log.contains("members.update").then_some(log)
     })
     .await;
-    let lines = log.lines().filter(|line| line.contains("event.name"));
+    let lines = log.lines();
     let lines =
         Vec::from_iter(lines.map(|line| serde_json::from_str::<Value>(line).expect("JSON")));
     let find =

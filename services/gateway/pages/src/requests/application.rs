@@ -45,7 +45,7 @@ struct Ask {
 impl Ask {
     async fn read(gateway: &Gateway, person: &Auth, next: String) -> Result<Self, Problem> {
         let next = local_path(&next).to_owned();
-        let mut application = require_application(gateway, &next).await?;
+        let mut application = require_application(gateway, person, &next).await?;
         (application.id, application.name) = application.needed.clone();
         let request = ListSubjectMembershipsRequest {
             application_id: application.id.clone(),

@@ -32,7 +32,7 @@ impl SignUp {
     /// Errors: 404 unless `next` is the request of an application that lets people create an account.
     async fn read(gateway: &Gateway, next: &str, email: &str) -> Result<Self, Problem> {
         let next = local_path(next).to_owned();
-        let application = require_application(gateway, &next).await?;
+        let application = require_application(gateway, &service::Auth::Anonymous, &next).await?;
         if !application.has_registration {
             return Err(Problem::path_unknown());
         }

@@ -7,7 +7,7 @@ use api::{
 use service::{Auth, deadline};
 
 use super::{
-    authorisation::{PATH, to_request},
+    authorisation::{PATH, USER_CODE, to_request},
     parameters::Parameters,
 };
 use crate::{
@@ -47,9 +47,16 @@ pub async fn application_of(gateway: &Gateway, next: &str) -> Option<Application
 /// Returns the application of the request `next` to a page that cannot do without it, and so waits for the answer.
 ///
 /// Errors: 404 if `next` is no request of an application; 5xx if the identity service fails.
-pub async fn require_application(gateway: &Gateway, next: &str) -> Result<Application, Problem> {
+pub async fn require_application(
+    gateway: &Gateway,
+    person: &Auth,
+    next: &str,
+) -> Result<Application, Problem> {
     let parameters = Parameters::of_path(next, PATH).ok_or_else(Problem::path_unknown)?;
-    let answer = gateway.open_id(Auth::Anonymous).authorise(to_request(&parameters)).await;
+    // Only a person can read the request of a device. That call grants nothing, but another one could issue a code.
+    let caller =
+        if parameters.text(USER_CODE).is_empty() { Auth::Anonymous } else { person.clone() };
+    let answer = gateway.open_id(caller).authorise(to_request(&parameters)).await;
     match answer.map_err(Problem::from) {
         Ok(answer) => Ok(describe(gateway, &parameters, answer.into_inner()).await),
         Err(problem) if problem.status.is_server_error() => Err(problem),

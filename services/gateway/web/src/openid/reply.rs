@@ -22,6 +22,9 @@ use crate::{
 /// The values of `response_mode`. The first is the default.
 pub const RESPONSE_MODES: [&str; 3] = ["query", "fragment", "form_post"];
 
+/// The description of a refusal that is the person's own choice.
+pub const GONE_BACK: &str = "The person has gone back.";
+
 /// The way back to the application.
 pub struct Reply<'a> {
     /// The name of the application.
@@ -88,10 +91,7 @@ impl Reply<'_> {
 
     /// Returns the way back for people who do not want to go on.
     pub fn deny(&self) -> ClientRedirect {
-        self.redirect(&[
-            ("error", "access_denied"),
-            ("error_description", "The person has gone back."),
-        ])
+        self.redirect(&[("error", "access_denied"), ("error_description", GONE_BACK)])
     }
 
     /// Returns the way back for people whose identity provider confirms no recent sign-in.

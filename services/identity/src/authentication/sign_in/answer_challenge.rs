@@ -60,7 +60,12 @@ pub(crate) async fn answer_challenge(
 
     let (tx, mut challenge) = match &answer {
         Answer::Passkey(credential) if is_anonymous(identity, &token).await? => {
-            lock_named_user(identity, &token, credential).await?
+            let locked = lock_named_user(identity, &token, credential).await;
+            if let Err(Error::PasskeyInvalid) = locked {
+                let named = passkey::named_user(identity, credential).ok();
+                identity.log_failure(named, &device, Method::Passkey, SignInOutcome::WrongCode);
+            }
+            locked?
         }
         _ => {
             if let Answer::Password(password) = &answer {
@@ -78,12 +83,20 @@ pub(crate) async fn answer_challenge(
         identity.mfa_answers.count(&is_right);
     }
     let failure = match is_right {
-        Ok(false) | Err(Error::PasskeyInvalid) => Some(SignInOutcome::WrongCode),
+        Ok(false) => Some(SignInOutcome::WrongCode),
         Err(Error::TooManyAttempts { .. }) => Some(SignInOutcome::LockedOut),
         _ => None,
     };
     if let Some(failure) = failure {
-        identity.record_failure(Some(challenge.user.id), &device, None, failure);
+        identity.record_failure(challenge.user.id, &device, None, failure);
+    }
+    if let Err(Error::PasskeyInvalid) = is_right {
+        identity.log_failure(
+            Some(challenge.user.id),
+            &device,
+            Method::Passkey,
+            SignInOutcome::WrongCode,
+        );
     }
     if !is_right? {
         tx.commit().await?;
@@ -180,10 +193,16 @@ async fn verify_password(
     let session = challenge.row.session_id.filter(|_| challenge.step(identity) == Step::Password);
     let session = session.ok_or(Error::StepWrong)?;
     let email = EmailAddress::parse(&challenge.user.email).map_err(|_| Error::ChallengeInvalid)?;
-    identity
-        .verify_in_session(challenge.user.id, &email, session, device.from, password)
-        .await
-        .map(drop)
+    let verified =
+        identity.verify_in_session(challenge.user.id, &email, session, device.from, password).await;
+    let outcome = match verified {
+        Ok(_) => return Ok(()),
+        Err(Error::TooManyAttempts { .. }) => SignInOutcome::LockedOut,
+        Err(Error::CredentialsInvalid) => SignInOutcome::WrongPassword,
+        Err(error) => return Err(error),
+    };
+    identity.log_failure(Some(challenge.user.id), device, Method::Password, outcome);
+    verified.map(drop)
 }
 
 /// Returns true for a sign-in with a passkey alone, in which no passkey has named the user yet.

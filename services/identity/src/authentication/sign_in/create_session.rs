@@ -52,7 +52,12 @@ pub(crate) async fn create_session(
     if let Err(error) = &answer
         && let Some(outcome) = outcome_of(error, user.as_ref())
     {
-        identity.record_failure(user.map(|user| user.id), &device, Some(Method::Password), outcome);
+        match user {
+            Some(user) => {
+                identity.record_failure(user.id, &device, Some(Method::Password), outcome)
+            }
+            None => identity.log_failure(None, &device, Method::Password, outcome),
+        }
     }
     answer
 }

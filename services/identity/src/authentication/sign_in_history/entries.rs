@@ -42,11 +42,13 @@ pub(crate) struct Addresses {
     pub client: Option<IpAddr>,
     /// The caller's own address. `None` if it is this process.
     pub peer: Option<IpAddr>,
+    /// With the device grant, the network that gets the tokens.
+    pub device: Option<IpAddr>,
 }
 
 impl From<&Device> for Addresses {
     fn from(device: &Device) -> Self {
-        Self { client: device.ip, peer: None }
+        Self { client: device.ip, ..Self::default() }
     }
 }
 
@@ -77,18 +79,40 @@ impl Identity {
         self.record(entry, Some(session), from);
     }
 
-    /// Records a failed sign-in. Without an account, only the security log gets it.
+    /// Records a failed sign-in.
     pub(crate) fn record_failure(
         &self,
-        user_id: Option<Uuid>,
+        user_id: Uuid,
         device: &Device,
         method: Option<Method>,
         outcome: SignInOutcome,
     ) {
+        let entry = self.failure(user_id, device, method, outcome);
+        self.record(entry, None, device.into());
+    }
+
+    /// Writes a failure only to the security log. It is about no account, or one that anybody could have named.
+    pub(crate) fn log_failure(
+        &self,
+        user_id: Option<Uuid>,
+        device: &Device,
+        method: Method,
+        outcome: SignInOutcome,
+    ) {
+        let entry = self.failure(user_id.unwrap_or_default(), device, Some(method), outcome);
+        self.log(&entry, None, device.into());
+    }
+
+    fn failure(
+        &self,
+        user_id: Uuid,
+        device: &Device,
+        method: Option<Method>,
+        outcome: SignInOutcome,
+    ) -> sign_in::Model {
         let mut methods = Methods::default();
         method.into_iter().for_each(|method| methods.add(method));
-        let user_id = user_id.unwrap_or_default();
-        let entry = sign_in::Model {
+        sign_in::Model {
             user_id,
             attempted_at: self.clock.now(),
             attempts: 1,
@@ -98,32 +122,34 @@ impl Identity {
             device_number: self.known_device(device, user_id),
             network: network_of(device),
             ..Default::default()
-        };
-        self.record(entry, None, device.into());
+        }
     }
 
-    /// Records an attempt. Its user is nil if no account is known.
     fn record(&self, entry: sign_in::Model, session: Option<&session::Model>, from: Addresses) {
+        self.log(&entry, session, from);
+        self.sign_ins.push(entry);
+    }
+
+    /// Writes an attempt to the security log. Its user is nil if no account is known.
+    fn log(&self, entry: &sign_in::Model, session: Option<&session::Model>, from: Addresses) {
+        let Some(log) = &self.security_log else { return };
         let user = Some(entry.user_id).filter(|id| !id.is_nil());
-        if let Some(log) = &self.security_log {
-            let outcome = match SignInOutcome::try_from(entry.outcome).unwrap_or_default() {
-                SignInOutcome::WrongPassword if user.is_none() => "unknown_account".to_owned(),
-                known => known.as_str_name().replace("SIGN_IN_OUTCOME_", "").to_lowercase(),
-            };
-            let attributes = json!({
-                "user.id": user.map(|id| id.to_string()),
-                "session.id": session.map(|session| session.id.to_string()),
-                "client.address": from.client.or(from.peer).map(|ip| ip.to_string()),
-                "network.peer.address": from.peer.map(|ip| ip.to_string()),
-                "usher.outcome": outcome,
-                "usher.methods": Vec::from_iter(entry.methods.split_whitespace()),
-                "usher.application.id": entry.application_id.map(|id| id.to_string()),
-            });
-            log.write(entry.attempted_at, "usher.sign_in", attributes);
-        }
-        if user.is_some() {
-            self.sign_ins.push(entry);
-        }
+        let outcome = match SignInOutcome::try_from(entry.outcome).unwrap_or_default() {
+            SignInOutcome::WrongPassword if user.is_none() => "unknown_account".to_owned(),
+            known => known.as_str_name().replace("SIGN_IN_OUTCOME_", "").to_lowercase(),
+        };
+        let methods = Vec::from_iter(entry.methods.split_whitespace());
+        let attributes = json!({
+            "user.id": user.map(|id| id.to_string()),
+            "session.id": session.map(|session| session.id.to_string()),
+            "client.address": from.client.or(from.peer).map(|ip| ip.to_string()),
+            "network.peer.address": from.peer.map(|ip| ip.to_string()),
+            "usher.device.address": from.device.map(|ip| ip.to_string()),
+            "usher.outcome": outcome,
+            "usher.methods": (!methods.is_empty()).then_some(methods),
+            "usher.application.id": entry.application_id.map(|id| id.to_string()),
+        });
+        log.write(entry.attempted_at, "usher.sign_in", attributes);
     }
 
     /// Returns the number of a device on which this user has signed in before.

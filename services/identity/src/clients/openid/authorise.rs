@@ -70,11 +70,16 @@ pub(crate) async fn authorise(
 ) -> Result<AuthoriseResponse, Error> {
     let person = caller.filter(Caller::is_person);
     let is_device_grant = !request.user_code.is_empty();
-    let addresses = Addresses { client: request.ip_address.parse().ok(), peer };
-    let mut origin = Origin { addresses, device: None };
-    if is_device_grant && let Some(person) = &person {
-        origin.device = Some(Box::pin(device_grant::resume(identity, person, &mut request)).await?);
-    }
+    let client_ip = request.ip_address.parse().ok();
+    let device = match &person {
+        Some(person) if is_device_grant => {
+            Some(Box::pin(device_grant::resume(identity, person, &mut request)).await?)
+        }
+        _ => None,
+    };
+    let device_ip = device.as_ref().and_then(|device| device.shown.ip_address.parse().ok());
+    let origin =
+        Origin { addresses: Addresses { client: client_ip, peer, device: device_ip }, device };
     let mut client_request = GetClientRequest {
         client_id: request.client_id.clone(),
         client_secret: String::new(),
@@ -112,6 +117,12 @@ pub(crate) async fn authorise(
             ..answer
         });
     }
+    if origin.device.as_ref().is_some_and(|device| device.is_approved) {
+        return Ok(AuthoriseResponse {
+            next: Some(Next::DeviceApproved(DeviceApproved {})),
+            ..answer
+        });
+    }
     let wanted = match Parameters::read(identity, request, &client, is_device_grant).await? {
         Ok(wanted) => wanted,
         Err(error) => return Ok(AuthoriseResponse { next: Some(Next::Error(error)), ..answer }),
@@ -141,6 +152,10 @@ async fn next_step(
         Ok(found) => found,
         Err(sign_in) => return Ok(sign_in),
     };
+    // A stolen token of `usher login` must not approve a device.
+    if origin.device.is_some() && session.generation != session::BROWSER {
+        return Err(Error::TokenInvalid);
+    }
     let mut refusal = refuse_access(identity, client, client_request.clone(), &wanted).await?;
     if refusal.is_none() {
         refusal = api_requirements::apply(identity, client, &client_request, &mut wanted).await?;
@@ -313,7 +328,7 @@ async fn admit(
         generation: 0,
         refreshed_at: None,
         refresh_history: String::new(),
-        expires_at: now + CODE_LIFETIME,
+        expires_at: origin.device.as_ref().map_or(now + CODE_LIFETIME, |device| device.expires_at),
         revoked_at: None,
         access_lost_at: None,
         logout_confirmed_at: None,

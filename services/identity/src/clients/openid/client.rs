@@ -7,7 +7,7 @@ use api::{
 use kernel::{Uuid, parse_id};
 use tonic::Code;
 
-use super::{client_query::ClientQuery, terms::GrantTerms};
+use super::{client_query::ClientQuery, listed_apis::Target, terms::GrantTerms};
 use crate::{
     Identity,
     authentication::sign_in::Policy,
@@ -137,6 +137,15 @@ pub(crate) async fn registers_directory_people(
     Ok(client.is_some_and(|it| {
         it.has_registration() || it.application.registration() == ApplicationRegistration::Directory
     }))
+}
+
+/// Returns the listed APIs whose access is enough for a sign-in to an application.
+pub(crate) async fn find_access_apis(identity: &Identity, id: Uuid) -> Result<Vec<Uuid>, Error> {
+    let request =
+        GetClientRequest { client_id: id.to_string(), access_only: true, ..Default::default() };
+    let Some(client) = find(identity, request).await? else { return Ok(Vec::new()) };
+    let apis = Target::all(&client).into_iter().filter(|api| api.gives_access_to(&client));
+    Ok(apis.map(|api| api.id).collect())
 }
 
 /// Returns the application that has this secret. An unknown application and a wrong secret get the same error.

@@ -80,27 +80,26 @@ pub(crate) async fn finish_sign_in(
             let linked = user::of_subject(row.id, &claims.subject);
             let outcome = sign_in(identity, &row, &pending, claims, &device).await;
             if let Ok(Err(_)) = outcome {
-                let user = linked.one(identity.database.read()).await?;
-                let refusal = match user.as_ref().map(|user| user.status) {
-                    Some(user::Status::Suspended) => SignInOutcome::Suspended,
-                    _ => SignInOutcome::SsoRefused,
-                };
-                identity.record_failure(
-                    user.map(|user| user.id),
-                    &device,
-                    Some(Method::Directory),
-                    refusal,
-                );
+                match linked.one(identity.database.read()).await? {
+                    Some(user) => {
+                        let refusal = match user.status {
+                            user::Status::Suspended => SignInOutcome::Suspended,
+                            _ => SignInOutcome::SsoRefused,
+                        };
+                        identity.record_failure(user.id, &device, Some(Method::Directory), refusal);
+                    }
+                    None => identity.log_failure(
+                        None,
+                        &device,
+                        Method::Directory,
+                        SignInOutcome::SsoRefused,
+                    ),
+                }
             }
             outcome
         }
         Err(failure) => {
-            identity.record_failure(
-                None,
-                &device,
-                Some(Method::Directory),
-                SignInOutcome::SsoRefused,
-            );
+            identity.log_failure(None, &device, Method::Directory, SignInOutcome::SsoRefused);
             Ok(Err(failure))
         }
     };

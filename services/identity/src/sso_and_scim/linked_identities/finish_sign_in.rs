@@ -1,6 +1,6 @@
 use api::identity::v1::{
-    DirectoryFailure, FinishSocialSignInRequest, FinishSocialSignInResponse, SocialFailure,
-    SocialSignIn,
+    DirectoryFailure, FinishSocialSignInRequest, FinishSocialSignInResponse, SignInOutcome,
+    SocialFailure, SocialSignIn,
 };
 use kernel::PersonName;
 use sea_orm::{ColumnTrait as _, QueryFilter as _};
@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     Identity,
+    authentication::sessions::methods::Method,
     authentication::{
         sessions::RECENT_PROOF_LIFETIME,
         sign_in::{
@@ -67,6 +68,16 @@ pub(crate) async fn finish_sign_in(
             SocialSignIn::default()
         }
     };
+    // The refusals of a known account are recorded with it.
+    if matches!(
+        result.failure(),
+        SocialFailure::UnknownIdentity
+            | SocialFailure::AnswerInvalid
+            | SocialFailure::Denied
+            | SocialFailure::NotRecent
+    ) {
+        identity.log_failure(None, &device, Method::Social, SignInOutcome::SsoRefused);
+    }
     let result =
         SocialSignIn { return_state, provider_display_name: provider.display_name, ..result };
     Ok(FinishSocialSignInResponse { result: Some(result), trial })

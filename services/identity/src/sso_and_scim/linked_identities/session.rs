@@ -38,7 +38,7 @@ pub(super) async fn sign_in(
         Err(error) => error,
     };
     let Some(outcome) = outcome_of(&error, Some(&user)) else { return Err(error) };
-    identity.record_failure(Some(user.id), device, Some(Method::Social), outcome);
+    identity.record_failure(user.id, device, Some(Method::Social), outcome);
     Ok(failed(match error {
         Error::DirectoryRequired | Error::NoOwnWayIn => SsoRequired,
         _ => AccountUnusable,

@@ -205,7 +205,31 @@ async fn limiting_an_api_and_listing_it_wait_for_each_other_on_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn access_from_an_api_bypasses_neither_a_clients_permissions_nor_its_bookings() {
+async fn with_access_from_an_api_a_diagnosis_names_only_the_api() {
+    let fixture = TestService::set(TestInfra::sqlite().await).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let api = create(&owner, &root).await.id;
+    let request = CreateApplicationRequest {
+        access_from_api: true,
+        apis: vec![entry(&api, false)],
+        ..new(&root)
+    };
+    let created = owner.applications().create_application(request).await.unwrap();
+    let question = ExplainAccessRequest {
+        user_id: ada.id.to_string(),
+        organisation_id: root,
+        application_id: created.into_inner().application.unwrap().id,
+        ..Default::default()
+    };
+    let found = owner.permissions().explain_access(question).await.unwrap().into_inner().diagnoses;
+    let found =
+        Vec::from_iter(found.into_iter().map(|found| (found.reason(), found.application_id)));
+    assert_eq!(found, [(DiagnosisReason::NoApplicationAccess, api)]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn access_from_an_api_excludes_client_permissions_and_bookings() {
     let fixture = TestService::set(TestInfra::sqlite().await).await;
     let operator = fixture.platform_owner().await;
     let platform = PLATFORM.to_string();

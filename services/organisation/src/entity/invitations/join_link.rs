@@ -141,7 +141,7 @@ pub(crate) async fn revoke_below(tx: &db::Connection, top: Uuid, now: Time) -> R
     revoke(tx, ancestor::is_within(Column::OrganisationId, top), now).await.map(drop)
 }
 
-/// Revokes the matching links that are active. Returns false if there is none.
+/// Revokes the active links that match a condition. Returns false if no link was revoked.
 pub(crate) async fn revoke(tx: &db::Connection, which: Expr, now: Time) -> Result<bool, DbErr> {
     let update = Entity::update_many()
         .col_expr(Column::RevokedAt, Expr::value(now))

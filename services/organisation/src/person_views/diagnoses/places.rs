@@ -219,11 +219,17 @@ impl Places<'_> {
             .add(Application::IsOpen.eq(true))
             .add(db::among(database, Application::Id, held.clone().into_query()))
             .add(Application::Id.is_in(self.inherited.clone()));
+        // A client with `access_from_api` needs no grant. A person who is refused at one has named no API, and needs it.
+        let counts_api_access = !matches!(view.reader, Reader::Oneself);
         // Nobody signs in to an application without a redirect URL, unless the reader asks about just that one.
         let mut lacked: Vec<(Uuid, Uuid)> =
             usable
                 .clone()
                 .filter(admits.clone().not())
+                .apply_if(
+                    counts_api_access.then(|| Application::HasAccessFromApi.eq(false)),
+                    QueryFilter::filter,
+                )
                 .filter(Condition::all().add_option(
                     self.application.is_none().then(|| Application::RedirectUrls.ne("")),
                 ))
@@ -238,7 +244,7 @@ impl Places<'_> {
         lacked.dedup_by_key(|(application, _)| *application);
 
         let can_enter = match self.application {
-            Some(it) if it.is_open => {
+            Some(it) if it.is_open || it.has_access_from_api && counts_api_access => {
                 let owner = accessible.filter(Organisation::Id.eq(it.organisation_id));
                 account.is_enrolled && owner.one(database).await?.is_some()
             }

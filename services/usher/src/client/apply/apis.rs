@@ -16,7 +16,7 @@ use super::{kind::Kind, remote::Remote, value::Source};
 pub(super) type Apis = BTreeMap<String, ApiOptions>;
 
 /// The fields of one entry.
-#[derive(Clone, Serialize)]
+#[derive(Serialize)]
 pub(super) struct ApiOptions {
     client_permissions: bool,
 }

@@ -128,7 +128,9 @@ fn check_place(file: &File, entry: &Entry, problems: &mut Problems) {
         Kind::Role if ["owner", "admin", "support"].contains(&&*entry.key().to_lowercase()) => {
             problems.at(entry, "", "this built-in role cannot be changed");
         }
-        Kind::Membership | Kind::Access | Kind::GroupMapping if entry.texts("roles").is_empty() => {
+        Kind::Membership | Kind::Access | Kind::PersonAccess | Kind::GroupMapping
+            if entry.texts("roles").is_empty() =>
+        {
             problems.at(entry, "roles", "expected at least one role");
         }
         Kind::Application | Kind::GroupMapping | Kind::Invitation | Kind::Person
@@ -157,7 +159,10 @@ fn check_place(file: &File, entry: &Entry, problems: &mut Problems) {
         );
     }
     let has_role = |key: &str| entry.texts("roles").iter().any(|it| it.eq_ignore_ascii_case(key));
-    if entry.kind != Kind::Access && organisation == PLATFORM && has_role("owner") {
+    if !matches!(entry.kind, Kind::Access | Kind::PersonAccess)
+        && organisation == PLATFORM
+        && has_role("owner")
+    {
         problems.at(entry, "roles", "a file cannot make an owner of the platform");
     }
     let is_invitation = matches!(entry.kind, Kind::Invitation | Kind::Person);
@@ -231,7 +236,6 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
             let group = entry.text("group_name").map(|it| it.trim().to_lowercase());
             add("group_name", &scope.join(" "), group.as_deref());
         }
-        Kind::Person if entry.is_further_invitation() => add("", "", Some(entry.key())),
         Kind::Invitation | Kind::Person => {
             add("", "", Some(entry.key()));
             let email =

@@ -49,7 +49,6 @@ pub(super) struct Entry {
 }
 
 /// One value of a resource.
-#[derive(Clone)]
 pub(super) struct Setting {
     /// The path in the proto, such as `invitation_policy.life_hours`.
     pub path: String,
@@ -61,7 +60,6 @@ pub(super) struct Setting {
     pub item_numbers: Vec<usize>,
 }
 
-#[derive(Clone)]
 pub(super) enum Given {
     Value(Value),
     Reference { kind: Kind, keys: Vec<String>, is_list: bool },
@@ -114,11 +112,6 @@ impl Problems {
 impl Entry {
     pub fn key(&self) -> &str {
         self.keys.last().map_or("", String::as_str)
-    }
-
-    /// Returns true for the invitation that gives a person a further application.
-    pub fn is_further_invitation(&self) -> bool {
-        self.kind == Kind::Person && self.keys.len() > 1
     }
 
     pub fn is_platform(&self) -> bool {
@@ -187,7 +180,7 @@ impl File {
 
         let Reader { mut entries, problems, .. } = reader;
         add_default_roles(&mut entries);
-        super::people::invite_again_for_access(&mut entries);
+        super::people::place_access(&mut entries);
         let mut file =
             Self { path: path.to_owned(), entries, problems, positions: BTreeMap::new() };
         file.index();

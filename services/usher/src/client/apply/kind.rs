@@ -21,7 +21,7 @@ pub(super) enum Kind {
     Invitation,
     /// An invitation that is accepted at once.
     Person,
-    /// Such a person's access to another application. Reading the file turns it into a further [`Self::Person`].
+    /// The access of such a person to another application, at their organisation.
     PersonAccess,
 }
 
@@ -96,7 +96,7 @@ impl Kind {
             Self::Booking => &[ORGANISATION, APPLICATION],
             Self::Membership => &[ACCOUNT, ORGANISATION],
             Self::Access => &[ACCOUNT, ORGANISATION, APPLICATION],
-            Self::PersonAccess => &[("user_id", None), APPLICATION],
+            Self::PersonAccess => &[("user_id", Some(Kind::Person)), APPLICATION],
             _ => &[],
         }
     }

@@ -1,10 +1,14 @@
 //! People with passwords, for development and tests. They enrol and accept their invitations as real people do.
 
+use std::collections::BTreeMap;
+
 use anyhow::Context as _;
 use api::{
+    descriptors::reflect,
     identity::v1::{EnrolUserRequest, RevokeCurrentSessionRequest},
     organisation::v1::{
-        AcceptInvitationRequest, ErrorReason, GetInvitationMailRequest, Invitation, InvitationState,
+        AcceptInvitationRequest, ErrorReason, GetInvitationMailRequest, Invitation,
+        InvitationState, ListApplicationAccessRequest,
     },
 };
 use prost_reflect::DynamicMessage;
@@ -13,31 +17,33 @@ use tonic::Code;
 use usher_client::Reason;
 
 use super::{
-    file::{Entry, Given, Problems},
+    file::{Entry, Given, Problems, Setting},
     kind::Kind,
     message::text,
     remote::{Remote, has_code, has_reason},
 };
 use crate::client::credentials::Credentials;
 
-/// Turns each table `people.KEY.access.APPLICATION` into another invitation of that person, with the key
-/// `KEY-APPLICATION`. The provisioning account may grant nothing to a person, so they accept each application.
-pub(super) fn invite_again_for_access(entries: &mut Vec<Entry>) {
-    let all_access =
-        Vec::from_iter(entries.extract_if(.., |entry| entry.kind == Kind::PersonAccess));
-    for mut access in all_access {
-        let is_theirs =
-            |entry: &&Entry| entry.kind == Kind::Person && entry.keys == access.keys[..1];
-        // A person with an empty address is left out.
-        let Some(person) = entries.iter().find(is_theirs) else { continue };
-        access.settings.retain(|setting| setting.path != "user_id");
-        for roles in access.settings.iter_mut().filter(|setting| setting.path == "roles") {
-            "application_roles".clone_into(&mut roles.path);
-        }
-        let copied = ["organisation_id", "email", "password", "roles"];
-        access.settings.extend(copied.into_iter().filter_map(|path| person.setting(path)).cloned());
-        access.keys[1] = access.keys.join("-");
-        entries.push(Entry { kind: Kind::Person, ..access });
+/// Gives each table `people.KEY.access.APPLICATION` the organisation of its person. Without the person, it is dropped.
+pub(super) fn place_access(entries: &mut Vec<Entry>) {
+    let people = entries.iter().filter(|entry| entry.kind == Kind::Person);
+    let organisations: BTreeMap<_, _> = people
+        .filter_map(|person| {
+            Some((person.key().to_owned(), person.text("organisation_id")?.to_owned()))
+        })
+        .collect();
+    entries.retain(|entry| {
+        entry.kind != Kind::PersonAccess || organisations.contains_key(&entry.keys[0])
+    });
+    for access in entries.iter_mut().filter(|entry| entry.kind == Kind::PersonAccess) {
+        let keys = vec![organisations[&access.keys[0]].clone()];
+        access.settings.push(Setting {
+            path: "organisation_id".to_owned(),
+            name: String::new(),
+            line: access.line,
+            given: Given::Reference { kind: Kind::Organisation, keys, is_list: false },
+            item_numbers: Vec::new(),
+        });
     }
 }
 
@@ -65,6 +71,29 @@ fn enrolment(entry: &Entry, link_token: String, name: &str) -> EnrolUserRequest 
 }
 
 impl Remote {
+    /// Returns a person's access to another application, if they have it. It also learns their account.
+    pub async fn read_person_access(
+        &mut self,
+        entry: &Entry,
+    ) -> anyhow::Result<Option<DynamicMessage>> {
+        let person = &entry.keys[0];
+        let Some(id) = self.id(Kind::Person, person) else { return Ok(None) };
+        let invitation = self.get(Kind::Person, id).await?;
+        let invitation = invitation
+            .context("the person's invitation was pruned, so their account is unknown")?;
+        let user_id = text(&invitation, "invitee_id");
+        self.users.insert(person.clone(), user_id.clone());
+        let Some(application_id) = self.id(Kind::Application, entry.key()) else { return Ok(None) };
+        let organisation_id = text(&invitation, "organisation_id");
+        let request = ListApplicationAccessRequest {
+            user_id,
+            organisation_id,
+            application_id,
+            ..Default::default()
+        };
+        self.find(reflect(&request)).await
+    }
+
     /// Notes why a person cannot enrol. Returns true if an earlier run has left their invitation pending.
     pub async fn check_person(
         &mut self,

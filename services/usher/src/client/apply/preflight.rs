@@ -50,7 +50,6 @@ impl Remote {
         check_domain(file, entry, problems);
         let (path, value) = match entry.kind {
             Kind::Organisation => return self.check_depth(file, entry, problems).await,
-            Kind::Person if entry.is_further_invitation() => return Ok(()),
             Kind::Invitation | Kind::Person => return self.check_invitee(entry, problems).await,
             Kind::ServiceAccount => ("name", entry.text("name").or(Some(entry.key()))),
             Kind::Directory => ("issuer", entry.text("issuer")),
@@ -198,7 +197,9 @@ impl Remote {
                 ]
             }
             Kind::Application => vec![("default_role", Kind::ApplicationRole, Some(entry.key()))],
-            Kind::Access => vec![("roles", Kind::ApplicationRole, application)],
+            Kind::Access | Kind::PersonAccess => {
+                vec![("roles", Kind::ApplicationRole, application)]
+            }
             _ => vec![
                 ("roles", Kind::Role, organisation),
                 ("application_roles", Kind::ApplicationRole, application),

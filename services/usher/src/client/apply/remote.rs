@@ -34,6 +34,8 @@ pub(super) struct Remote {
     pub session: Session,
     /// The identifiers by `ResourceKey.kind` and key.
     pub ids: BTreeMap<(String, String), String>,
+    /// The accounts of the people whose access was read, by key.
+    pub users: BTreeMap<String, String>,
     /// The identifiers of the protected resources.
     pub protected: BTreeSet<String>,
     /// The identifiers of service accounts by `name`, and of directories by `issuer`. A plan lists each kind once.
@@ -70,6 +72,7 @@ impl Remote {
         Self {
             session,
             ids: BTreeMap::new(),
+            users: BTreeMap::new(),
             protected: BTreeSet::new(),
             taken: BTreeMap::new(),
             is_upgrade_in_progress: false,
@@ -159,6 +162,11 @@ impl Remote {
         self.ids.get(&(kind.key_kind()?.to_owned(), key.to_owned())).cloned()
     }
 
+    /// Returns the identifier by which requests name a resource. For a person, that is not their invitation's.
+    pub fn referred_id(&self, kind: Kind, key: &str) -> Option<String> {
+        if kind == Kind::Person { self.users.get(key).cloned() } else { self.id(kind, key) }
+    }
+
     /// Returns the key of the resource with this identifier, if it has one.
     pub fn key_of(&self, id: &str) -> Option<&str> {
         self.ids.iter().find(|(_, it)| *it == id).map(|((_, key), _)| key.as_str())
@@ -173,6 +181,9 @@ impl Remote {
         if entry.kind.key_kind().is_some() {
             let Some(id) = self.id(entry.kind, entry.key()) else { return Ok(None) };
             return self.get(entry.kind, id).await;
+        }
+        if entry.kind == Kind::PersonAccess {
+            return self.read_person_access(entry).await;
         }
         let place = entry.kind.place().iter().zip(&entry.keys);
         let ids = place.filter_map(|((_, kind), key)| Some(self.id((*kind)?, key)));
@@ -237,7 +248,10 @@ impl Remote {
         self.find(request).await
     }
 
-    async fn find(&mut self, request: DynamicMessage) -> anyhow::Result<Option<DynamicMessage>> {
+    pub async fn find(
+        &mut self,
+        request: DynamicMessage,
+    ) -> anyhow::Result<Option<DynamicMessage>> {
         match self.call(&request).await {
             Ok(response) => Ok(resources(&response).pop()),
             Err(error) if has_code(&error, &[Code::NotFound]) => Ok(None),

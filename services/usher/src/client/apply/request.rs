@@ -44,7 +44,8 @@ impl Remote {
             Given::Applications(all) => self.mapped_applications(all, placeholder.is_some())?,
             Given::Apis(all) => self.listed_apis(all)?,
             Given::Reference { kind, keys, is_list } => {
-                let id = |key: &String| self.id(*kind, key).or(placeholder.map(str::to_owned));
+                let id =
+                    |key: &String| self.referred_id(*kind, key).or(placeholder.map(str::to_owned));
                 let mut ids = keys.iter().map(|key| id(key).map(Value::String));
                 match is_list {
                     true => Value::List(ids.collect::<Option<_>>()?),

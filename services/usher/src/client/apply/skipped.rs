@@ -74,15 +74,17 @@ impl Remote {
         for entry in file.entries.iter().filter(|entry| inside.contains_key(&entry.name)) {
             let needs_it = match entry.kind {
                 Kind::Booking | Kind::GroupMapping => false,
-                Kind::Role | Kind::ApplicationRole | Kind::Membership | Kind::Access => {
-                    match self.read(entry).await? {
-                        Some(current) => {
-                            let differing = self.compare(entry, &current).await?;
-                            differing.iter().any(|setting| adds(setting, &current))
-                        }
-                        None => true,
+                Kind::Role
+                | Kind::ApplicationRole
+                | Kind::Membership
+                | Kind::Access
+                | Kind::PersonAccess => match self.read(entry).await? {
+                    Some(current) => {
+                        let differing = self.compare(entry, &current).await?;
+                        differing.iter().any(|setting| adds(setting, &current))
                     }
-                }
+                    None => true,
+                },
                 _ => self.id(entry.kind, entry.key()).is_none(),
             };
             if needs_it {

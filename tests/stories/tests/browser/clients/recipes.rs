@@ -91,7 +91,7 @@ async fn a_terminal_signs_in_with_the_device_grant() {
     browser.press("Continue").await;
     browser.sees("Sign in to Reports?").await;
     browser.check("device-consent").await;
-    browser.press("Continue").await;
+    browser.press("Approve").await;
     browser.sees("The program is signed in").await;
     assert_eq!(recipe.refresh(&browser).await["email"], ADA);
 }

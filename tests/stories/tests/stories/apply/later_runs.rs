@@ -121,7 +121,7 @@ async fn a_tenant_stops_no_run_by_removing_or_archiving() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
-async fn a_removed_default_application_skips_only_its_organisations_own_settings() {
+async fn a_removed_default_application_skips_only_its_organisation() {
     let file = format!(
         "[organisations.acme]\ndisplay_name = 'Acme'\ninvitation_policy.default_application = 'shop'\n\
         [applications.shop]\ndisplay_name = 'Shop'\norganisation = 'acme'\nclient_id = '{SHOP}'\n"
@@ -353,12 +353,11 @@ async fn a_plan_notes_an_expiring_sso_secret() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_gets_several_applications_in_one_organisation() {
-    const REDIRECT: &str = "redirect_urls = ['http://localhost/callback']\n";
     let platform = stories::Platform::up(&[super::PROVISIONING]).await;
     let mut file = format!(
         "[organisations.acme]\ndisplay_name = 'Acme'\n\
-         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\npublic = true\n{REDIRECT}\
-         [applications.wiki]\norganisation = 'acme'\ndisplay_name = 'Wiki'\npublic = true\n{REDIRECT}\
+         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\npublic = true\n\
+         [applications.wiki]\norganisation = 'acme'\ndisplay_name = 'Wiki'\npublic = true\n\
          roles.editor = {{}}\n\
          [people.nobody]\norganisation = 'acme'\nemail = ''\naccess.shop.roles = ['user']\n\
          [people.grace]\norganisation = 'acme'\nemail = 'grace@example.com'\npassword = '{PASSWORD}'\n\

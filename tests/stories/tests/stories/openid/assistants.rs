@@ -68,11 +68,6 @@ async fn access_to_one_api_is_enough_and_reaches_no_other() {
         assert_eq!(error_of(&answer), "invalid_target");
     }
 
-    scene.change(&assistant, json!({ "access_from_api": false })).await.expect(200);
-    assert_eq!(scene.introspect(&bills, &tokens.access).await["active"], false);
-    scene.change(&assistant, json!({ "access_from_api": true })).await.expect(200);
-    let tokens = Tokens::of(&scene.refresh(&assistant, &tokens).await);
-
     // The loss of other access leaves the sign-in alone, and the loss of this access ends it.
     let of_ledger = scene.sign_in(&assistant, &naming(&ledger)).await;
     scene.withdraw(&ledger, &scene.trust).await;
@@ -83,6 +78,18 @@ async fn access_to_one_api_is_enough_and_reaches_no_other() {
     })
     .await;
     assert_eq!(scene.refresh(&assistant, &tokens).await.status, 200);
+
+    // Naming itself is an ordinary sign-in, so somebody with access is not asked.
+    scene.grant(&assistant, &scene.trust, "editor").await;
+    let itself = format!("scope=openid&resource={}", assistant.id);
+    assert!(scene.open(&request(&assistant, &itself)).await.code().is_some());
+
+    scene.change(&assistant, json!({ "access_from_api": false })).await.expect(200);
+    assert_eq!(scene.introspect(&bills, &tokens.access).await["active"], false);
+    eventually("the setting's sign-ins are revoked", async || {
+        (scene.user_info(&tokens.access).await.status == 401).then_some(())
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,17 +1,19 @@
 //! A program without a browser signs Ada in with a code.
 
 use api::identity::v1::{
-    DeviceLoginState, FinishDeviceLoginRequest, StartDeviceLoginRequest,
+    AuthoriseRequest, DeviceLoginState, FinishDeviceLoginRequest, StartDeviceLoginRequest,
     device_login_service_client::DeviceLoginServiceClient,
+    open_id_service_client::OpenIdServiceClient,
 };
 use kernel::Duration;
 use serde_json::{Value, json};
 use service::RawSettings;
-use stories::{Platform, stopped_clock};
+use stories::{PASSWORD, Platform, stopped_clock};
+use testkit::with_token;
 
 use super::{
     many_apis::error_of,
-    scene::{Application, CALLBACK, Reply, Scene, Tokens, claims_of, send, text},
+    scene::{ADA, Application, CALLBACK, Reply, Scene, Tokens, claims_of, send, text},
 };
 
 /// The codes of a device grant, and the path at which Ada authorises it.
@@ -70,6 +72,7 @@ async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
         let approved = scene.confirm(chosen.trim_end_matches("&confirmed=yes")).await;
         assert!(approved.body.contains("The program is signed in"), "{approved:?}");
     }
+    scene.pass(Duration::minutes(2)).await;
     let answer = scene.poll(&tool, code).await;
     assert_eq!(answer.json()["scope"], "openid");
     let tokens = Tokens::of(&answer);
@@ -78,7 +81,13 @@ async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
 
     let denied = scene.start_device(&tool, &OPENID).await;
     assert_eq!(
-        scene.post_as_ada("/device/answer", &[("state", &denied.user_code)]).await.status,
+        scene
+            .post_as_ada(
+                "/device/answer",
+                &[("state", &denied.user_code), ("error_description", "The person has gone back.")]
+            )
+            .await
+            .status,
         200
     );
     let chosen = format!("{}&organisation={}", denied.path, scene.school);
@@ -110,6 +119,17 @@ async fn a_devices_codes_work_only_for_their_own_client() {
     // `usher login` would give the program all of Ada's rights.
     let approval = [("code", started.user_code.as_str()), ("decision", "approve")];
     assert_eq!(scene.post_as_ada("/device", &approval).await.status, 422);
+    let by_program = AuthoriseRequest {
+        client_id: tool.id.clone(),
+        user_code: started.user_code.clone(),
+        redirect_uri: scene.owner.url(kernel::DEVICE_ANSWER_PATH),
+        confirmed: true,
+        ..Default::default()
+    };
+    let program = scene.platform.anonymous().sign_in(ADA, PASSWORD).await;
+    let mut provider = OpenIdServiceClient::new(scene.platform.identity());
+    let refused = provider.authorise(with_token(program.token(), by_program)).await;
+    assert_eq!(refused.expect_err("it is no browser").code(), tonic::Code::Unauthenticated);
     scene.confirm(&started.path).await;
     let mut logins = DeviceLoginServiceClient::new(scene.platform.identity());
     let request = FinishDeviceLoginRequest { device_code: started.device_code.clone() };
@@ -127,4 +147,25 @@ async fn a_devices_codes_work_only_for_their_own_client() {
     scene.owner.patch(&path, &json!({ "device_grant": false })).await.expect(200);
     assert_eq!(scene.confirm(&waiting.path).await.status, 400);
     assert_eq!(error_of(&scene.poll(&tool, &started.device_code).await), "unauthorized_client");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_person_without_access_to_the_devices_api_learns_what_to_ask_for() {
+    let scene = Scene::set().await;
+    let api = scene.register(json!({})).await;
+    let path = format!("/api/applications/{}", api.id);
+    scene.owner.patch(&path, &json!({ "display_name": "Bills" })).await.expect(200);
+    let settings = json!({ "device_grant": true, "apis": [{ "application_id": api.id }], "access_from_api": true });
+    let tool = scene.register(settings).await;
+    let started = scene.start_device(&tool, &[("resource", &api.id)]).await;
+    let next = url::form_urlencoded::byte_serialize(started.path.as_bytes()).collect::<String>();
+    let form = scene.open(&format!("/requests/application?next={next}")).await;
+    assert!(form.body.contains("access to Bills"), "{form:?}");
+
+    let error = [
+        ("state", started.user_code.as_str()),
+        ("error_description", "the person has no access to the API"),
+    ];
+    let answer = scene.post_as_ada(kernel::DEVICE_ANSWER_PATH, &error).await;
+    assert!(answer.body.contains("Ask an administrator for access"), "{answer:?}");
 }

@@ -14,7 +14,7 @@ use api::{
     },
     organisation::v1::GetClientRequest,
 };
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, Time, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 use service::Caller;
@@ -35,6 +35,8 @@ use crate::{
 /// A device login that a person is authorising.
 pub(super) struct Pending {
     pub id: Uuid,
+    pub is_approved: bool,
+    pub expires_at: Time,
     pub shown: DeviceLogin,
 }
 
@@ -139,7 +141,12 @@ pub(super) async fn resume(
     request.signed_in_since = given.signed_in_since;
     request.redirect_uri = given.redirect_uri;
     request.confirmed = given.confirmed;
-    Ok(Pending { id: login.id, shown: login.into_proto(code) })
+    Ok(Pending {
+        id: login.id,
+        is_approved: login.is_approved,
+        expires_at: login.expires_at,
+        shown: login.into_proto(code),
+    })
 }
 
 /// Stores an approval with its sign-in, which has the identifier of the device login. The first decision counts.
@@ -151,7 +158,7 @@ pub(super) async fn approve(
     if !device_login::decide(&tx, sign_in.id, sign_in.session_id, true).await? {
         return Err(Error::CodeWrong);
     }
-    // After a double click, it is stored already.
+    // Of two clicks at the same time, the first has stored it.
     db::insert_all(&tx, vec![sign_in.into_active_model()]).await?;
     Ok(tx.commit().await?)
 }
