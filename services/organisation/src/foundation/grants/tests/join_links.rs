@@ -128,7 +128,7 @@ impl World {
         answer
     }
 
-    /// Notes what a step has ended. Somebody who has lost something soon tries a new link, and each invitee accepts.
+    /// Records the rights that a step has ended, and plans that the person tries a link and accepts.
     pub(super) fn note_for_links(&mut self, step: &Step, before: &Snapshot, after: &Snapshot) {
         for link in &self.links.all {
             let at = link.organisation_id.parse().unwrap();
