@@ -174,13 +174,10 @@ async fn somebody_else_approves_even_after_the_policy_has_changed(test_infra: Te
 
 async fn a_visitor_is_never_the_first_approver(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    let operator = fixture.platform_owner().await;
-    let organisation_id = fixture.organisation(&operator, "new", "").await.parse().unwrap();
+    // The platform is empty, so nobody could approve.
     let database = fixture.service.database.read();
     for join_link_id in [None, Some(kernel::Uuid::max())] {
-        let inviter_id = kernel::PROVISIONING_ID;
-        let offer =
-            invitation::Model { organisation_id, inviter_id, join_link_id, ..Default::default() };
+        let offer = invitation::Model { join_link_id, ..Default::default() };
         let is_first =
             is_first_approver(database, &offer, &BuiltIn::Approver.into(), fixture.now()).await;
         assert_eq!(is_first.unwrap(), join_link_id.is_none());
