@@ -20,8 +20,7 @@ use crate::{
         },
         resource_keys,
     },
-    invitations::{self, invitation_imports},
-    join_links,
+    invitations::{self, invitation_imports, join_links},
     members::{memberships, permissions, roles},
     outbound::{feed, webhooks},
     person_views::{account_administrators, member_list, own_data},
@@ -144,7 +143,7 @@ service::rpcs! {
         correct_invitation_email => invitations::correct_email::correct_email, InvitationsCorrectEmail;
         decline_invitation => invitations::answers::decline::decline, InvitationsDecline;
         take_over_invitations => invitations::take_over::take_over, InvitationsTakeOver;
-        count_orphaned_invitations => invitations::count_orphaned::count_orphaned, InvitationsList;
+        count_orphaned_invitations => invitations::lists::count_orphaned::count_orphaned, InvitationsList;
         accept_invitation => invitations::answers::accept::accept, InvitationsAccept;
         import_invitations => invitations::import::import, InvitationsImport;
         // The provisioning account has the scope for the next three only in development.

@@ -2,7 +2,6 @@
 //! [`crate::shared_rules::offers::invitation_rate_limits`].
 
 pub(crate) mod correct_email;
-pub(crate) mod count_orphaned;
 pub(crate) mod create;
 pub(crate) mod diagnosis;
 pub(crate) mod draft;
@@ -13,10 +12,10 @@ pub(crate) mod import;
 pub(crate) mod invitation_imports;
 pub(crate) mod invitee;
 pub(crate) mod inviters_own;
+pub(crate) mod join_links;
 pub(crate) mod offer;
 mod one_pending_per_address;
 pub(crate) mod orphans;
-mod platform_callback;
 pub(crate) mod revoke;
 pub(crate) mod rows;
 pub(crate) mod store;
@@ -58,6 +57,7 @@ pub(crate) mod links {
 /// Lists and counts.
 pub(crate) mod lists {
     pub(crate) mod count;
+    pub(crate) mod count_orphaned;
     pub(crate) mod list;
     pub(crate) mod list_own;
 }
@@ -66,6 +66,7 @@ use db::DbErr;
 use kernel::{AuditDetail, Time, Uuid};
 use sea_orm::{EntityTrait as _, QueryFilter as _, QuerySelect as _, Select, sea_query::LockType};
 
+use self::offer::platform_callback;
 use crate::{
     domain::{
         permission::{Permission, Permissions},

@@ -103,9 +103,6 @@ mod requests_and_reviews {
 // Usher's main job, for one person or for a whole file.
 mod invitations;
 
-// Links with which many people ask for their own invitations.
-mod join_links;
-
 // OpenID Connect clients, their settings and secrets, and who has access to them.
 mod applications;
 

@@ -42,8 +42,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("directory_groups", &["groups", "group_mappings"]),
         ("members", &["permissions", "roles", "memberships"]),
         ("requests_and_reviews", &["access_requests", "access_reviews"]),
-        ("invitations", &["", "invitation_imports"]),
-        ("join_links", &[""]),
+        ("invitations", &["", "invitation_imports", "join_links"]),
         ("applications", &["", "application_access"]),
         ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators"]),
         ("tree", &["organisations", "suspension", "onboarding"]),
@@ -59,7 +58,7 @@ const AREAS: [(&str, &[Area]); 4] = [
 const USED_BY_STATE: [(&str, &[&str]); 2] = [
     ("identity", &[
         "sign_in_history", "passwords", "authenticators", "sign_in", "service_accounts", "openid", "directories",
-        "scim_provisioning",
+        "scim_provisioning", "device_logins",
     ]),
     ("organisation", &["call", "mail_queue", "permissions", "invitations", "consumers"]),
 ];

@@ -6,9 +6,11 @@ pub(crate) mod approve;
 pub(crate) mod deny;
 pub(crate) mod finish;
 pub(crate) mod get;
+pub(crate) mod new_codes;
 pub(crate) mod start;
 
-use kernel::{SealKey, Sealed, Uuid};
+use api::identity::v1::DeviceLoginState;
+use kernel::{Duration, SealKey, Sealed, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 
@@ -25,7 +27,7 @@ use crate::{
 };
 
 /// Time between two polls of a device login.
-const MIN_POLL_INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
+const MIN_POLL_INTERVAL: Duration = Duration::seconds(5);
 
 /// The keys of one kind of device login.
 #[derive(Clone)]
@@ -90,6 +92,27 @@ pub(crate) async fn decide(
         true => Ok(()),
         false => Err(Error::CodeWrong),
     }
+}
+
+/// Notes that the client asks for its tokens, and returns the state of its device login.
+pub(crate) async fn poll(
+    identity: &Identity,
+    login: &device_login::Model,
+) -> Result<DeviceLoginState, Error> {
+    let now = identity.clock.now();
+    // An answer can take longer than the one before it, so the client may seem to be a second early.
+    let is_early =
+        login.polled_at.is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1));
+    Ok(match login.session_id {
+        _ if login.expires_at <= now || login.used_at.is_some() => DeviceLoginState::Expired,
+        Some(_) if login.is_approved => DeviceLoginState::Approved,
+        Some(_) => DeviceLoginState::Denied,
+        None if is_early => DeviceLoginState::SlowDown,
+        None => {
+            device_login::set_polled(&identity.database, login.id, now).await?;
+            DeviceLoginState::Pending
+        }
+    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
-use api::identity::v1::DeviceLogin;
+use api::identity::v1::{AuthoriseRequest, DeviceLogin};
 use db::{Database, Transaction};
 use kernel::Time;
+use prost::Message as _;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use crate::domain::user_code::UserCode;
@@ -38,6 +39,12 @@ impl ActiveModelBehavior for ActiveModel {}
 impl Model {
     pub(crate) fn is_denied(&self) -> bool {
         self.session_id.is_some() && !self.is_approved
+    }
+
+    /// Returns the application's request. It is empty for a sign-in to Usher itself.
+    pub(crate) fn request(&self) -> Result<AuthoriseRequest, DbErr> {
+        AuthoriseRequest::decode(self.authorisation.as_deref().unwrap_or_default())
+            .map_err(|error| DbErr::Type(error.to_string()))
     }
 
     /// Returns what the person sees before they decide.

@@ -1,4 +1,5 @@
 pub(crate) mod access;
+pub(super) mod platform_callback;
 pub(super) mod privilege;
 mod role_meaning;
 
@@ -51,7 +52,7 @@ pub(crate) struct Offer {
     pub validity: Validity,
     pub source_id: String,
     pub callback: Option<CallbackUrl>,
-    /// See [`super::platform_callback`].
+    /// See [`platform_callback`].
     pub platform_callback_hash: Option<Vec<u8>>,
 }
 

@@ -1,8 +1,11 @@
 //! `usher join-links`: the links with which people ask for their own invitations.
 
-use api::organisation::v1::{
-    CreateJoinLinkRequest, JoinLink, ListJoinLinksRequest, RevokeJoinLinkRequest,
-    join_link_service_client::JoinLinkServiceClient,
+use api::{
+    Reason,
+    organisation::v1::{
+        CreateJoinLinkRequest, JoinLink, ListJoinLinksRequest, RevokeJoinLinkRequest,
+        join_link_service_client::JoinLinkServiceClient,
+    },
 };
 use clap::{Args, Subcommand};
 
@@ -146,7 +149,7 @@ fn print(links: Vec<JoinLink>, output: Output, out: Out<'_>) -> anyhow::Result<(
     for link in &links {
         let state = match link.obstacle.as_str() {
             "" => word(link.state().as_str_name(), "JOIN_LINK_STATE_"),
-            "JOIN_LINK_FULL" => "full".to_owned(),
+            obstacle if Reason::named(obstacle) == Reason::JoinLinkFull => "full".to_owned(),
             obstacle => format!("on hold: {obstacle}"),
         };
         let accepted = format!("{} of {}", link.accepted_count, link.max_uses);

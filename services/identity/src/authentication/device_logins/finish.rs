@@ -1,10 +1,10 @@
 use api::identity::v1::{
     AccountMail, DeviceLoginState, FinishDeviceLoginRequest, FinishDeviceLoginResponse,
 };
-use kernel::{Duration, Uuid};
+use kernel::Uuid;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 
-use super::MIN_POLL_INTERVAL;
+use super::poll;
 use crate::{
     Identity,
     authentication::sign_in::{self, Policy},
@@ -37,27 +37,6 @@ pub(crate) async fn finish(
         }
         (state, _) => Ok(answer(state)),
     }
-}
-
-/// Notes that the client asks for its tokens, and returns the state of its device login.
-pub(crate) async fn poll(
-    identity: &Identity,
-    login: &device_login::Model,
-) -> Result<DeviceLoginState, Error> {
-    let now = identity.clock.now();
-    // An answer can take longer than the one before it, so the client may seem to be a second early.
-    let is_early =
-        login.polled_at.is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1));
-    Ok(match login.session_id {
-        _ if login.expires_at <= now || login.used_at.is_some() => DeviceLoginState::Expired,
-        Some(_) if login.is_approved => DeviceLoginState::Approved,
-        Some(_) => DeviceLoginState::Denied,
-        None if is_early => DeviceLoginState::SlowDown,
-        None => {
-            device_login::set_polled(&identity.database, login.id, now).await?;
-            DeviceLoginState::Pending
-        }
-    })
 }
 
 /// Begins the session of the client. `None` if another call has done it before, or if the person was signed out since

@@ -157,6 +157,21 @@ pub(super) async fn authenticate(
     client.filter(|client| client.is_authenticated).ok_or(Error::ClientInvalid)
 }
 
+/// Returns the application that has this secret, if it may use the device grant.
+pub(super) async fn authenticate_device(
+    identity: &Identity,
+    client_id: &str,
+    secret: &str,
+) -> Result<Client, Error> {
+    let request = GetClientRequest {
+        client_id: client_id.to_owned(),
+        client_secret: secret.to_owned(),
+        ..Default::default()
+    };
+    let client = authenticate(identity, request).await?;
+    if client.application.device_grant { Ok(client) } else { Err(Error::DeviceGrantOff) }
+}
+
 /// Returns the application that has this secret. A public one has none.
 pub(super) async fn authenticate_confidential(
     identity: &Identity,

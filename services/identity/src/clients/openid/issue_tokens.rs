@@ -1,4 +1,5 @@
 mod client_credentials;
+mod device_code;
 mod grant_type;
 mod single_use_codes_and_tokens;
 mod token_contents;
@@ -15,9 +16,7 @@ use self::{
     grant_type::{GrantType, Proof, TokenRequest},
     single_use_codes_and_tokens::{Redemption, replace},
 };
-use super::{
-    authorise::device_grant, client, grant::Grant, id_token, keys, pkce, terms::GrantTerms,
-};
+use super::{client, grant::Grant, id_token, keys, pkce, terms::GrantTerms};
 use crate::{
     Identity,
     domain::{client_scope::OPENID, grant_refusal::GrantRefusal},
@@ -81,7 +80,7 @@ async fn redeem(
         Proof::Code { code, .. } => identity.openid.codes.open(code),
         Proof::RefreshToken { token, .. } => identity.openid.refresh_tokens.open(token),
         Proof::DeviceCode(code) => {
-            match Box::pin(device_grant::poll(identity, client_id, &client_secret, code)).await? {
+            match Box::pin(device_code::poll(identity, client_id, &client_secret, code)).await? {
                 // The approval has stored a sign-in with the same identifier, whose code nobody has got.
                 (DeviceLoginState::Approved, id) => Some(Sealed { id, generation: 0 }),
                 (state, _) => {

@@ -3,30 +3,22 @@
 //! 1. The application's request is stored with a device login ([`start`]).
 //! 2. The person enters its code ([`find`]), and passes the usual authorisation with the stored request ([`resume`]).
 //! 3. Their consent stores a sign-in with the identifier of the device login ([`approve`]).
-//! 4. The application redeems the device code like an authorisation code ([`poll`]).
+//! 4. The application redeems the device code at the token endpoint, like an authorisation code.
 
-use api::{
-    identity::v1::{
-        AuthoriseRequest, DenyDeviceAuthorisationRequest, DenyDeviceAuthorisationResponse,
-        DeviceLogin, DeviceLoginState, FindDeviceAuthorisationRequest,
-        FindDeviceAuthorisationResponse, StartDeviceAuthorisationRequest,
-        StartDeviceAuthorisationResponse,
-    },
-    organisation::v1::GetClientRequest,
+use api::identity::v1::{
+    AuthoriseRequest, DenyDeviceAuthorisationRequest, DenyDeviceAuthorisationResponse, DeviceLogin,
+    FindDeviceAuthorisationRequest, FindDeviceAuthorisationResponse,
+    StartDeviceAuthorisationRequest, StartDeviceAuthorisationResponse,
 };
 use kernel::{Fields, Time, Uuid, parse_id};
 use prost::Message as _;
-use sea_orm::{EntityTrait as _, IntoActiveModel as _};
+use sea_orm::IntoActiveModel as _;
 use service::Caller;
 
 use crate::{
     Identity,
-    authentication::device_logins::{self, finish},
-    clients::openid::{
-        client::{self, Client},
-        parameters::Parameters,
-    },
-    domain::grant_refusal::GrantRefusal,
+    authentication::device_logins,
+    clients::openid::{client, parameters::Parameters},
     entity::{client_session, device_login},
     error::Error,
     foundation::device::network::ClientNetwork,
@@ -56,7 +48,7 @@ pub(crate) async fn start(
         nonce,
         ip_address: _,
     } = request;
-    let client = authenticate(identity, &client_id, &client_secret).await?;
+    let client = client::authenticate_device(identity, &client_id, &client_secret).await?;
     if !organisation_id.is_empty() {
         Fields::only("organisation", parse_id(&organisation_id))?;
     }
@@ -84,7 +76,7 @@ pub(crate) async fn start(
         ..request
     };
     let keys = &identity.device_grant_keys;
-    let codes = device_logins::start::store(
+    let codes = device_logins::new_codes::store(
         identity,
         keys,
         from,
@@ -106,7 +98,7 @@ pub(crate) async fn find(
     if login.authorisation.is_some() && login.is_denied() {
         return Err(Error::CodeWrong);
     }
-    let client_id = stored_request(&login)?.client_id;
+    let client_id = login.request()?.client_id;
     Ok(FindDeviceAuthorisationResponse { client_id, user_code: code.to_string() })
 }
 
@@ -129,7 +121,7 @@ pub(super) async fn resume(
 ) -> Result<Pending, Error> {
     let keys = [&identity.device_grant_keys];
     let (login, code) = device_logins::find(identity, person, &keys, &request.user_code).await?;
-    let stored = stored_request(&login)?;
+    let stored = login.request()?;
     if stored.client_id != request.client_id || login.is_denied() {
         return Err(Error::CodeWrong);
     }
@@ -161,40 +153,4 @@ pub(super) async fn approve(
     // Of two clicks at the same time, the first has stored it.
     db::insert_all(&tx, vec![sign_in.into_active_model()]).await?;
     Ok(tx.commit().await?)
-}
-
-/// Returns the state and the identifier of the device login for which an application has this code.
-pub(in crate::clients::openid) async fn poll(
-    identity: &Identity,
-    client_id: &str,
-    client_secret: &str,
-    device_code: &str,
-) -> Result<(DeviceLoginState, Uuid), Error> {
-    let client = authenticate(identity, client_id, client_secret).await?;
-    let id = identity.device_grant_keys.device.open(device_code).ok_or(GrantRefusal::Unknown)?.id;
-    let Some(login) = device_login::Entity::find_by_id(id).one(identity.database.read()).await?
-    else {
-        return Ok((DeviceLoginState::Expired, id));
-    };
-    if stored_request(&login)?.client_id != client.effective_client_id() {
-        return Err(GrantRefusal::WrongClient.into());
-    }
-    Ok((finish::poll(identity, &login).await?, id))
-}
-
-/// Returns the application that has this secret, if it may use the device grant.
-async fn authenticate(identity: &Identity, client_id: &str, secret: &str) -> Result<Client, Error> {
-    let request = GetClientRequest {
-        client_id: client_id.to_owned(),
-        client_secret: secret.to_owned(),
-        ..Default::default()
-    };
-    let client = client::authenticate(identity, request).await?;
-    if client.application.device_grant { Ok(client) } else { Err(Error::DeviceGrantOff) }
-}
-
-/// Returns the request of a device login. It is empty for a sign-in to Usher itself.
-fn stored_request(login: &device_login::Model) -> Result<AuthoriseRequest, Error> {
-    AuthoriseRequest::decode(login.authorisation.as_deref().unwrap_or_default())
-        .map_err(|error| Error::Internal(error.to_string()))
 }

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     domain::permission::Permission,
     entity::invitation,
-    join_links::tests::{create, revoke, use_link},
+    invitations::join_links::tests::{create, revoke, use_link},
     testing::{Account, reason},
 };
 

@@ -6,7 +6,7 @@
 use db::DbErr;
 use kernel::{Fields, Malformed, Time};
 
-use super::offer::Offer;
+use super::Offer;
 use crate::{
     domain::{permission::Permission, rights::Rights},
     entity::{
@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// Hides the callback of an offer for such an application. Adds violations if the caller may not set it.
-pub(super) fn check(
+pub(crate) fn check(
     offer: &mut Offer,
     resolved: &ResolvedOffer,
     rights: &Rights,
@@ -46,7 +46,7 @@ pub(super) fn check(
 /// Returns the fields of an update that touch a hidden callback.
 ///
 /// Naming a field counts even if its value stays. Otherwise the answer would confirm a guess.
-pub(super) fn touched<'a>(found: &Model, offer: &Offer, mask: &'a [String]) -> Vec<&'a str> {
+pub(crate) fn touched<'a>(found: &Model, offer: &Offer, mask: &'a [String]) -> Vec<&'a str> {
     let is_diverted = found.application_id.is_some() && offer.application != found.application_id;
     let touches = |path: &&str| match *path {
         "source_id" | "callback_url" => true,
@@ -57,7 +57,7 @@ pub(super) fn touched<'a>(found: &Model, offer: &Offer, mask: &'a [String]) -> V
 }
 
 /// Returns true if the caller may read hidden callbacks.
-pub(super) async fn may_read(
+pub(crate) async fn may_read(
     connection: &db::Connection,
     call: &Call,
     now: Time,
@@ -66,7 +66,7 @@ pub(super) async fn may_read(
 }
 
 /// Returns an invitation for an answer to this caller. Only a hidden callback costs a query.
-pub(super) async fn for_reader(
+pub(crate) async fn for_reader(
     connection: &db::Connection,
     call: &Call,
     row: Model,

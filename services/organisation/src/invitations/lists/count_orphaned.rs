@@ -4,10 +4,6 @@ use api::organisation::v1::{
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
-use super::{
-    answers::acceptance,
-    orphans::{self, MAX_TAKE_OVER_CHOICES, Orphans},
-};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -18,6 +14,10 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
+    invitations::{
+        answers::acceptance,
+        orphans::{self, MAX_TAKE_OVER_CHOICES, Orphans},
+    },
 };
 
 /// Counts the pending invitations whose inviter has left or lost the right to offer them, and lists the privileged
