@@ -6,7 +6,11 @@
 //! For the same reason, the compiler does not notice that one of our services lacks an RPC. The end-to-end test
 //! `every_rpc` does: it calls every RPC of the descriptor set, and fails if one answers UNIMPLEMENTED.
 
-use std::{collections::BTreeSet, env, fs, io, path::PathBuf};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    env, fs, io,
+    path::PathBuf,
+};
 
 use prost::Message as _;
 use protox::prost_reflect::{DescriptorPool, MethodDescriptor, ServiceDescriptor};
@@ -70,7 +74,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     fs::write(out.join("paths.rs"), format!("&{paths:?}"))?;
     let pool = DescriptorPool::from_file_descriptor_set(descriptors.clone())?;
     fs::write(out.join("rpcs.rs"), pool.services().map(service_module).collect::<String>())?;
-    fs::write(out.join("reason.rs"), reason_enum(&pool))?;
+    fs::write(out.join("reason.rs"), reason_enum(&pool) + &reason_codes(&files)?)?;
     // By its name, the gateway finds the descriptor of a message.
     let mut config = tonic_prost_build::Config::new();
     config.enable_type_names();
@@ -175,6 +179,36 @@ fn reason_enum(pool: &DescriptorPool) -> String {
             }}
         }}"
     )
+}
+
+/// Returns `Reason::code`. The comment of each reason in an `errors.proto` begins with its gRPC code.
+fn reason_codes(files: &[PathBuf]) -> Result<String, Box<dyn std::error::Error>> {
+    let mut codes = BTreeMap::new();
+    for file in files.iter().filter(|file| file.ends_with("errors.proto")) {
+        let text = fs::read_to_string(file)?;
+        // Each part begins with a reason's name, and ends with the comment of the next one. The first has no name.
+        for part in text.split("\n  ERROR_REASON_").collect::<Vec<_>>().windows(2).skip(1) {
+            let name = part[1].split(' ').next().unwrap_or_default();
+            let code = between(part[0], ";\n  // `", "`:");
+            let code = pascal_case(
+                code.ok_or(format!("the comment of {name} must begin with its `CODE`:"))?,
+            );
+            if codes.insert(pascal_case(name), code.clone()).is_some_and(|other| other != code) {
+                return Err(format!("{name} has another code in another service").into());
+            }
+        }
+    }
+    let arms =
+        codes.iter().map(|(name, code)| format!("Self::{name} => Some(tonic::Code::{code}),\n"));
+    Ok(format!(
+        "impl Reason {{
+            /// Returns the gRPC code with which the services give this reason. `None` if no service declares it.
+            pub fn code(self) -> Option<tonic::Code> {{
+                match self {{ {} _ => None }}
+            }}
+        }}",
+        String::from_iter(arms)
+    ))
 }
 
 fn pascal_case(upper_snake: &str) -> String {

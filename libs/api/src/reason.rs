@@ -19,6 +19,11 @@ macro_rules! spell_without_prefix {
             pub fn as_str(self) -> &'static str {
                 self.as_str_name().trim_start_matches("ERROR_REASON_")
             }
+
+            /// Returns the gRPC code, which the proto states in the reason's comment.
+            pub fn code(self) -> tonic::Code {
+                Reason::named(self.as_str()).code().unwrap_or(tonic::Code::Unknown)
+            }
         }
 
         impl fmt::Display for $service::v1::ErrorReason {

@@ -132,52 +132,73 @@ impl Error {
 }
 
 impl From<Error> for Status {
-    #[rustfmt::skip]
     fn from(error: Error) -> Self {
+        use ErrorReason::*;
         let message = error.to_string();
         let (error, scope) = match error {
             Error::WithoutScope(error, scope) => (*error, Some(scope)),
             error => (error, None),
         };
-        let (code, reason, mut metadata, retry_after) = match &error {
+        let reason = match &error {
             Error::Invalid(fields) => return service::invalid(fields),
-            Error::Database(cause) if db::is_unavailable(cause) => return service::unavailable(cause),
+            Error::Database(cause) if db::is_unavailable(cause) => {
+                return service::unavailable(cause);
+            }
             Error::Database(cause) => return service::internal(cause),
             Error::Template(cause) => return service::internal(cause),
             Error::NoRandomness | Error::WithoutScope(..) => return service::internal(&error),
             Error::PeerUnavailable(code) => {
                 tracing::warn!(?code, "another service is unavailable");
-                (Code::Unavailable, ErrorReason::PeerUnavailable, vec![], Some(Duration::from_secs(1)))
+                PeerUnavailable
             }
-            Error::ScopeMissing(scope) => (Code::PermissionDenied, ErrorReason::ScopeMissing, vec![("required", (*scope).to_owned())], None),
-            Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => (Code::PermissionDenied, ErrorReason::PermissionMissing, vec![("permission", (*permission).to_owned())], None),
-            Error::RequestIdReused => (Code::AlreadyExists, ErrorReason::RequestIdReused, vec![], None),
-            Error::RecentSignInRequired => (Code::FailedPrecondition, ErrorReason::RecentSignInRequired, vec![], None),
-            Error::DeliveryNotFound => (Code::NotFound, ErrorReason::DeliveryNotFound, vec![], None),
-            Error::DeliveryClaimed(left) => (Code::Aborted, ErrorReason::DeliveryClaimed, vec![], Some(*left)),
-            Error::ClaimLost => (Code::Aborted, ErrorReason::ClaimLost, vec![], None),
-            Error::DeliveryNotResendable(state) => (Code::FailedPrecondition, ErrorReason::DeliveryNotResendable, vec![("state", (*state).to_owned())], None),
-            Error::DeliverySuperseded => (Code::FailedPrecondition, ErrorReason::DeliverySuperseded, vec![], None),
-            Error::DeliveryResentTooOften(limit) => (Code::FailedPrecondition, ErrorReason::DeliveryResentTooOften, vec![("limit", limit.to_string())], None),
-            Error::TooManyMails(left) => (Code::ResourceExhausted, ErrorReason::TooManyMails, vec![], Some(*left)),
-            Error::AddressSuppressed => (Code::FailedPrecondition, ErrorReason::AddressSuppressed, vec![], None),
-            Error::SuppressionNotFound => (Code::NotFound, ErrorReason::SuppressionNotFound, vec![], None),
-            Error::SuppressionKept => (Code::FailedPrecondition, ErrorReason::SuppressionKept, vec![], None),
-            Error::AllowedTooOften(left) => (Code::ResourceExhausted, ErrorReason::AllowedTooOften, vec![], Some(*left)),
-            Error::LinkInvalid => (Code::NotFound, ErrorReason::LinkInvalid, vec![], None),
-            Error::WebhookUnauthenticated => (Code::Unauthenticated, ErrorReason::WebhookUnauthenticated, vec![], None),
-            Error::DeadLetterNotFound => (Code::NotFound, ErrorReason::DeadLetterNotFound, vec![], None),
-            Error::DeadLetterDecided => (Code::FailedPrecondition, ErrorReason::DeadLetterDecided, vec![], None),
-            Error::DeadLetterUnreadable => (Code::FailedPrecondition, ErrorReason::DeadLetterUnreadable, vec![], None),
-            Error::DeadLetterOnItsWay => (Code::Aborted, ErrorReason::DeadLetterOnItsWay, vec![], Some(Duration::from_secs(1))),
-            Error::TemplateNotFound => (Code::NotFound, ErrorReason::TemplateNotFound, vec![], None),
-            Error::OrganisationNotFound => (Code::NotFound, ErrorReason::OrganisationNotFound, vec![], None),
-            Error::EtagMismatch => (Code::Aborted, ErrorReason::EtagMismatch, vec![], None),
-            Error::SenderNotFound => (Code::NotFound, ErrorReason::SenderNotFound, vec![], None),
-            Error::TemplateLimitReached(limit) => (Code::ResourceExhausted, ErrorReason::TemplateLimitReached, vec![("limit", limit.to_string())], None),
+            Error::ScopeMissing(_) => ScopeMissing,
+            Error::PermissionMissing(_) | Error::SenderAddressNotAllowed(_) => PermissionMissing,
+            Error::RequestIdReused => RequestIdReused,
+            Error::RecentSignInRequired => RecentSignInRequired,
+            Error::DeliveryNotFound => DeliveryNotFound,
+            Error::DeliveryClaimed(_) => DeliveryClaimed,
+            Error::ClaimLost => ClaimLost,
+            Error::DeliveryNotResendable(_) => DeliveryNotResendable,
+            Error::DeliverySuperseded => DeliverySuperseded,
+            Error::DeliveryResentTooOften(_) => DeliveryResentTooOften,
+            Error::TooManyMails(_) => TooManyMails,
+            Error::AddressSuppressed => AddressSuppressed,
+            Error::SuppressionNotFound => SuppressionNotFound,
+            Error::SuppressionKept => SuppressionKept,
+            Error::AllowedTooOften(_) => AllowedTooOften,
+            Error::LinkInvalid => LinkInvalid,
+            Error::WebhookUnauthenticated => WebhookUnauthenticated,
+            Error::DeadLetterNotFound => DeadLetterNotFound,
+            Error::DeadLetterDecided => DeadLetterDecided,
+            Error::DeadLetterUnreadable => DeadLetterUnreadable,
+            Error::DeadLetterOnItsWay => DeadLetterOnItsWay,
+            Error::TemplateNotFound => TemplateNotFound,
+            Error::OrganisationNotFound => OrganisationNotFound,
+            Error::EtagMismatch => EtagMismatch,
+            Error::SenderNotFound => SenderNotFound,
+            Error::TemplateLimitReached(_) => TemplateLimitReached,
         };
-        metadata.extend(scope.map(|scope| ("scope", scope.to_owned())));
-        service::refusal(DOMAIN, code, reason, message, &metadata, retry_after)
+        let detail = match &error {
+            Error::ScopeMissing(scope) => Some(("required", scope.to_string())),
+            Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => {
+                Some(("permission", permission.to_string()))
+            }
+            Error::DeliveryNotResendable(state) => Some(("state", state.to_string())),
+            Error::DeliveryResentTooOften(limit) => Some(("limit", limit.to_string())),
+            Error::TemplateLimitReached(limit) => Some(("limit", limit.to_string())),
+            _ => None,
+        };
+        let metadata = Vec::from_iter(
+            detail.into_iter().chain(scope.map(|scope| ("scope", scope.to_owned()))),
+        );
+        let retry_after = match error {
+            Error::DeliveryClaimed(left)
+            | Error::TooManyMails(left)
+            | Error::AllowedTooOften(left) => Some(left),
+            Error::PeerUnavailable(_) | Error::DeadLetterOnItsWay => Some(Duration::from_secs(1)),
+            _ => None,
+        };
+        service::refusal(DOMAIN, reason.code(), reason, message, &metadata, retry_after)
     }
 }
 

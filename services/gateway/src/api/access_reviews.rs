@@ -14,17 +14,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["due_at"])
             .answers::<AccessReview>()
             .with_location("/api/access-reviews/{id}")
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-            .refuses(409, &[UpgradeInProgress])
-            .refuses(429, &[TooManyAccessReviews])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound]).refuses(&[UpgradeInProgress, TooManyAccessReviews])
             .forward::<CreateAccessReviewRequest>(),
         Operation::get("/api/organisations/{id}/access-reviews", 200)
             .named("listAccessReviews", "List the access reviews of an organisation")
             .query(Field::all::<ListAccessReviewsRequest>(&["organisation_id"]))
             .answers::<ListAccessReviewsResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<ListAccessReviewsRequest>(),
         of_review(Operation::get("/api/access-reviews/{id}", 200))
             .named("getAccessReview", "Read an access review")
@@ -61,7 +57,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<DecideAccessReviewItemsRequest>(),
         changing(Operation::post("/api/access-reviews/{id}/remind", 204))
             .named("remindAccessReview", "Remind the reviewers")
-            .refuses(429, &[TooManyReminders])
+            .refuses(&[TooManyReminders])
             .forward::<RemindAccessReviewRequest>(),
         changing(Operation::post("/api/access-reviews/{id}/close", 200))
             .named("closeAccessReview", "Close an access review")
@@ -71,9 +67,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 }
 
 fn of_review(operation: Operation) -> Operation {
-    operation.refuses(403, &[PermissionMissing]).refuses(404, &[AccessReviewNotFound])
+    operation.refuses(&[PermissionMissing, AccessReviewNotFound])
 }
 
 fn changing(operation: Operation) -> Operation {
-    of_review(operation.idempotent()).refuses(409, &[AccessReviewNotOpen])
+    of_review(operation.idempotent()).refuses(&[AccessReviewNotOpen])
 }

@@ -10,18 +10,16 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listApiCredentials", "List a root's API credentials")
             .query(Field::all::<ListApiCredentialsRequest>(&["organisation_id"]))
             .answers::<ListApiCredentialsResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<ListApiCredentialsRequest>(),
         Operation::post("/api/organisations/{id}/api-credentials", 201)
             .named("createApiCredential", "Create an API credential, and show its secret once")
             .body(Field::all::<CreateApiCredentialRequest>(&["organisation_id"]))
             .required(&["label", "application_id"])
             .answers::<CreateApiCredentialResponse>()
-            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
-            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-            .refuses(409, &[ApiCredentialsDisabled, TooManyApiCredentials, UpgradeInProgress])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, GrantCeilingExceeded, OrganisationNotFound])
+            .refuses(&[ApplicationNotFound, ApiCredentialsDisabled, TooManyApiCredentials])
+            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
             .forward::<CreateApiCredentialRequest>(),
         Operation::post("/api/organisations/{id}/api-credentials/{credential_id}/secret", 200)
             .named(
@@ -33,15 +31,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "credential_id",
             ]))
             .answers::<RotateApiCredentialSecretResponse>()
-            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
-            .refuses(404, &[OrganisationNotFound, ServiceAccountNotFound])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, GrantCeilingExceeded, OrganisationNotFound])
+            .refuses(&[ServiceAccountNotFound, OrganisationArchived, OrganisationSuspended])
             .forward::<RotateApiCredentialSecretRequest>(),
         Operation::delete("/api/organisations/{id}/api-credentials/{credential_id}", 204)
             .named("deleteApiCredential", "Delete an API credential")
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, ServiceAccountNotFound])
-            .refuses(409, &[OrganisationArchived])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ServiceAccountNotFound])
+            .refuses(&[OrganisationArchived])
             .forward::<DeleteApiCredentialRequest>(),
     ]
 }

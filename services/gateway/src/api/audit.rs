@@ -14,15 +14,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<AuditFilter>(&["organisation_id"]))
             .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
             .answers::<ListAuditRecordsResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<ListAuditRecordsRequest>(),
         Operation::get("/api/audit-records", 200)
             .named("listAuditRecords", "List the audit log of the whole platform")
             .query(Field::all::<AuditFilter>(&["organisation_id"]))
             .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
             .answers::<ListAuditRecordsResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .forward::<ListAuditRecordsRequest>(),
     ]
 }

@@ -11,9 +11,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ListChangesRequest>(&[]))
             .required(&["organisation_id"])
             .answers::<ListChangesResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
-            .refuses(409, &[CursorExpired])
+            .refuses(&[PermissionMissing, OrganisationNotFound, CursorExpired])
             .forward::<ListChangesRequest>(),
     ]
 }

@@ -15,7 +15,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listDirectories", "List directories (SSO identity providers and LDAP servers)")
             .query(Field::all::<ListDirectoriesRequest>(&[]))
             .answers::<ListDirectoriesResponse>()
-            .refuses(403, &[ScopeMissing])
+            .refuses(&[ScopeMissing])
             .forward::<ListDirectoriesRequest>(),
         creation("/api/directories")
             .named("createDirectory", "Create a directory (SSO or LDAP)")
@@ -32,8 +32,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("getDirectory", "Read a directory (SSO or LDAP)")
             .answers::<Directory>()
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[DirectoryNotFound])
+            .refuses(&[ScopeMissing, DirectoryNotFound])
             .forward::<GetDirectoryRequest>(),
         Operation::patch("/api/directories/{id}", 200)
             .named("updateDirectory", "Change a directory (SSO or LDAP)")
@@ -43,9 +42,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"trusts_mfa": true}))
             .answers::<Directory>()
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[DirectoryNotFound])
-            .refuses(409, &[DirectoryDomainTaken, DirectoryExists])
+            .refuses(&[ScopeMissing, DirectoryNotFound, DirectoryDomainTaken, DirectoryExists])
             .handle(|mut call: Call| {
                 // The service refuses the mask if it names the issuer of an active directory.
                 call.renames.push(("update_mask".to_owned(), "issuer".to_owned()));
@@ -55,14 +52,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("activateDirectory", "Activate a draft of a directory after a trial sign-in")
             .answers::<Directory>()
             .with_etag()
-            .refuses(404, &[DirectoryNotFound])
-            .refuses(409, &[TrialRequired, DirectoryDomainTaken])
+            .refuses(&[DirectoryNotFound, TrialRequired, DirectoryDomainTaken])
             .forward::<ActivateDirectoryRequest>(),
         Operation::get("/api/directories/{id}/conflicts", 200)
             .named("listDirectoryConflicts", "List the open account conflicts of a directory")
             .query(Field::all::<ListDirectoryConflictsRequest>(&["directory_id", "id"]))
             .answers::<ListDirectoryConflictsResponse>()
-            .refuses(404, &[DirectoryNotFound])
+            .refuses(&[DirectoryNotFound])
             .handle(|call: Call| of_directory(call).forward::<ListDirectoryConflictsRequest>()),
         Operation::post("/api/directory-conflicts/{id}/resolve", 204)
             .named(
@@ -72,32 +68,26 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<ResolveDirectoryConflictRequest>(&["id"]))
             .required(&["decision"])
             .body_example(json!({"decision": "different_person"}))
-            .refuses(404, &[ConflictNotFound])
-            .refuses(409, &[ConflictNotResolved, EmailTaken, UpgradeInProgress])
+            .refuses(&[ConflictNotFound, ConflictNotResolved, EmailTaken, UpgradeInProgress])
             .forward::<ResolveDirectoryConflictRequest>(),
         Operation::delete("/api/directories/{id}", 204)
             .named("deleteDirectory", "Delete a directory (SSO or LDAP)")
-            .refuses(403, &[ScopeMissing])
+            .refuses(&[ScopeMissing])
             .forward::<DeleteDirectoryRequest>(),
         Operation::get("/api/directories/{id}/findings", 200)
             .named("checkDirectory", "Test the connection to a directory (SSO or LDAP)")
             .answers::<CheckDirectoryResponse>()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[DirectoryNotFound])
+            .refuses(&[ScopeMissing, DirectoryNotFound])
             .forward::<CheckDirectoryRequest>(),
         Operation::delete("/api/users/{id}/directory", 204)
             .named("removeDirectoryIdentity", "Unlink an account from its SSO identity provider")
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[UserNotFound])
-            .refuses(409, &[PlatformOwner])
+            .refuses(&[PermissionMissing, UserNotFound, PlatformOwner])
             .forward::<RemoveDirectoryIdentityRequest>(),
         Operation::get("/api/organisations/{id}/directory-people", 200)
             .named("searchDirectories", "Search directories for people to invite")
             .query(Field::all::<SearchDirectoriesRequest>(&["organisation_id"]))
             .answers::<SearchDirectoriesResponse>()
-            .refuses(403, &[DirectorySearchOff])
-            .refuses(409, &[DirectoryUnavailable])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[DirectorySearchOff, DirectoryUnavailable, TooManyAttempts])
             .forward::<SearchDirectoriesRequest>(),
     ]
 }
@@ -117,9 +107,8 @@ fn creation(path: &'static str) -> Operation {
         .answers::<Directory>()
         .with_location("/api/directories/{id}")
         .with_etag()
-        .refuses(403, &[ScopeMissing])
-        .refuses(409, &[DirectoryExists, DirectoryDomainTaken, TooManyDirectories])
-        .refuses(409, &[UpgradeInProgress])
+        .refuses(&[ScopeMissing, DirectoryExists, DirectoryDomainTaken, TooManyDirectories])
+        .refuses(&[UpgradeInProgress])
 }
 
 fn changeable() -> Vec<Field> {

@@ -29,7 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"goal": "add_factor"}))
             .required(&["goal"])
             .answers::<FactorChallenge>()
-            .refuses(409, &[TooManyFactors])
+            .refuses(&[TooManyFactors])
             .forward::<BeginFactorChallengeRequest>(),
         // The token is in the body, because it is a secret.
         Operation::post("/api/factor-challenges/read", 200)
@@ -38,7 +38,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<GetFactorChallengeRequest>(&[]))
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(409, &[ChallengeInvalid])
+            .refuses(&[ChallengeInvalid])
             .forward::<GetFactorChallengeRequest>(),
         Operation::post("/api/factor-challenges/send-code", 200)
             .named("sendFactorCode", "Send the code of the next MFA step by email or SMS")
@@ -46,9 +46,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<SendFactorCodeRequest>(&[]))
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
-            .refuses(409, &[PhoneCountryNotAllowed])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[ChallengeInvalid, ChallengeStepWrong, PhoneCountryNotAllowed])
+            .refuses(&[TooManyAttempts])
             .forward::<SendFactorCodeRequest>(),
         Operation::post("/api/factor-challenges/answer", 200)
             .named(
@@ -67,10 +66,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(400, &[CodeWrong])
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CodeWrong, CredentialsInvalid, ChallengeInvalid, ChallengeStepWrong])
+            .refuses(&[TooManyAttempts])
             .handle(answer),
         Operation::post("/api/factor-challenges/complete", 200)
             .named(
@@ -81,8 +78,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::some::<CompleteFactorChallengeRequest>(&["challenge_token"]))
             .required(&["challenge_token"])
             .answers_as::<CompletedFactorChallenge>(JSON)
-            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
-            .refuses(409, &[PasswordChangeRequired, EmailDisputed, DirectoryRequired])
+            .refuses(&[ChallengeInvalid, ChallengeStepWrong, PasswordChangeRequired])
+            .refuses(&[EmailDisputed, DirectoryRequired])
             .handle(complete),
         Operation::get("/api/me/factors", 200)
             .named("listOwnFactors", "List the caller's MFA factors and linked identities")
@@ -90,20 +87,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<ListFactorsRequest>(),
         Operation::delete("/api/me/factors/{id}", 204)
             .named("removeOwnFactor", "Remove a passkey or an authenticator app (TOTP)")
-            .refuses(404, &[FactorNotFound])
-            .refuses(409, &[SecondFactorRequired, LastFactor, LastSignInMethod])
+            .refuses(&[FactorNotFound, SecondFactorRequired, LastFactor, LastSignInMethod])
             .forward::<RemoveFactorRequest>(),
         Operation::post("/api/me/recovery-codes", 200)
             .named("renewOwnRecoveryCodes", "Replace the caller's MFA recovery codes")
             .answers::<RenewRecoveryCodesResponse>()
-            .refuses(404, &[FactorNotFound])
-            .refuses(409, &[SecondFactorRequired])
+            .refuses(&[FactorNotFound, SecondFactorRequired])
             .forward::<RenewRecoveryCodesRequest>(),
         Operation::get("/api/users/{id}/factors", 200)
             .named("listUserFactors", "List a user's MFA factors and linked identities")
             .answers::<ListFactorsResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[UserNotFound])
+            .refuses(&[PermissionMissing, UserNotFound])
             .forward::<ListFactorsRequest>(),
         Operation::post("/api/users/{id}/factor-reset", 200)
             .named(
@@ -111,14 +105,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "Request an MFA reset; it takes two administrators and 24 hours",
             )
             .answers::<FactorReset>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[UserNotFound, FactorNotFound])
-            .refuses(409, &[NoSecondAdministrator])
+            .refuses(&[PermissionMissing, UserNotFound, FactorNotFound, NoSecondAdministrator])
             .forward::<RequestFactorResetRequest>(),
         Operation::delete("/api/users/{id}/factor-reset", 204)
             .named("cancelFactorReset", "Cancel an MFA reset")
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[UserNotFound])
+            .refuses(&[PermissionMissing, UserNotFound])
             .forward::<CancelFactorResetRequest>(),
     ]
 }

@@ -14,7 +14,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<GetSenderRequest>(&["organisation_id"]))
             .answers::<GetSenderResponse>()
             .with_etag()
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[OrganisationNotFound])
             .forward::<GetSenderRequest>(),
         Operation::put("/api/organisations/{id}/mail-sender", 200)
             .named("updateMailSender", "Set an organisation's email sender")
@@ -27,14 +27,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["display_name"])
             .answers::<GetSenderResponse>()
             .with_etag()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .handle(update),
         Operation::delete("/api/organisations/{id}/mail-sender", 204)
             .named("deleteMailSender", "Revert to the inherited email sender")
             .conditional()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, SenderNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound, SenderNotFound])
             .forward::<DeleteSenderRequest>(),
     ]
 }

@@ -10,14 +10,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listMailTemplates", "List email templates")
             .query(Field::all::<ListTemplatesRequest>(&["organisation_id"]))
             .answers::<ListTemplatesResponse>()
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[OrganisationNotFound])
             .forward::<ListTemplatesRequest>(),
         Operation::get("/api/organisations/{id}/mail-templates/{template}", 200)
             .named("getMailTemplate", "Get an email template")
             .query(Field::all::<GetTemplateRequest>(&["organisation_id", "template"]))
             .answers::<Template>()
             .with_etag()
-            .refuses(404, &[OrganisationNotFound, TemplateNotFound])
+            .refuses(&[OrganisationNotFound, TemplateNotFound])
             .forward::<GetTemplateRequest>(),
         Operation::put("/api/organisations/{id}/mail-templates/{template}", 200)
             .named("updateMailTemplate", "Override an email template")
@@ -31,16 +31,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["source"])
             .answers::<Template>()
             .with_etag()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
-            .refuses(429, &[TemplateLimitReached])
+            .refuses(&[PermissionMissing, OrganisationNotFound, TemplateLimitReached])
             .forward::<UpdateTemplateRequest>(),
         Operation::delete("/api/organisations/{id}/mail-templates/{template}", 204)
             .named("deleteMailTemplate", "Revert to the inherited email template")
             .conditional()
             .query(Field::all::<DeleteTemplateRequest>(&["organisation_id", "template", "etag"]))
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, TemplateNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound, TemplateNotFound])
             .forward::<DeleteTemplateRequest>(),
         Operation::post("/api/organisations/{id}/mail-templates/{template}/preview", 200)
             .named("previewMailTemplate", "Preview an email template")
@@ -53,13 +50,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             ]))
             .body(Field::some::<PreviewTemplateRequest>(&["source"]))
             .answers::<PreviewTemplateResponse>()
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[OrganisationNotFound])
             .forward::<PreviewTemplateRequest>(),
         Operation::get("/api/organisations/{id}/mail-templates/{template}/versions", 200)
             .named("listMailTemplateVersions", "List the versions of an email template")
             .query(Field::all::<ListTemplateVersionsRequest>(&["organisation_id", "template"]))
             .answers::<ListTemplateVersionsResponse>()
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[OrganisationNotFound])
             .forward::<ListTemplateVersionsRequest>(),
     ]
 }

@@ -19,10 +19,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
             .answers::<User>()
             .with_etag()
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(403, &[PermissionMissing])
-            .refuses(409, &[SecondFactorRequired])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, PermissionMissing, SecondFactorRequired])
+            .refuses(&[TooManyAttempts])
             .forward::<UpdateUserRequest>(),
         Operation::post("/api/me/password", 204)
             .named(
@@ -31,34 +29,27 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .body(Field::all::<ChangePasswordRequest>(&[]))
             .required(&["new_password"])
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[SecondFactorRequired])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, SecondFactorRequired, TooManyAttempts])
             .forward::<ChangePasswordRequest>(),
         Operation::post("/api/me/email", 204)
             .named("changeOwnEmail", "Change the caller's email address; the new one gets a link")
             .body(Field::all::<RequestEmailChangeRequest>(&[]))
             .required(&["email"])
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[SecondFactorRequired, ProvisionedByDirectory, DirectoryRequired])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, SecondFactorRequired, ProvisionedByDirectory])
+            .refuses(&[DirectoryRequired, TooManyAttempts])
             .forward::<RequestEmailChangeRequest>(),
         Operation::post("/api/me/erase", 204)
             .named("eraseOwnUser", "Delete the caller's account permanently")
             .body(Field::all::<EraseUserRequest>(&["id"]))
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[LastOwner, PlatformOwner, SecondFactorRequired])
-            .refuses(409, &[ProvisionedByDirectory])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, LastOwner, PlatformOwner, SecondFactorRequired])
+            .refuses(&[ProvisionedByDirectory, TooManyAttempts])
             .forward::<EraseUserRequest>(),
         // The password needs a body, which `DELETE` does not have.
         Operation::post("/api/me/linked-identities/{id}/remove", 204)
             .named("removeOwnLinkedIdentity", "Disconnect the caller from a social provider")
             .body(Field::some::<RemoveLinkedIdentityRequest>(&["password"]))
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(404, &[LinkedIdentityNotFound])
-            .refuses(409, &[SecondFactorRequired, LastSignInMethod])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, LinkedIdentityNotFound, SecondFactorRequired])
+            .refuses(&[LastSignInMethod, TooManyAttempts])
             .forward::<RemoveLinkedIdentityRequest>(),
         Operation::get("/api/me/sign-ins", 200)
             .named("listOwnSignIns", "List the caller's sign-ins")
@@ -75,7 +66,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<RevokeOtherSessionsRequest>(),
         Operation::delete("/api/me/sessions/{id}", 204)
             .named("endOwnSession", "Revoke one of the caller's sessions")
-            .refuses(404, &[SessionNotFound])
+            .refuses(&[SessionNotFound])
             .forward::<RevokeSessionRequest>(),
     ]
 }

@@ -12,11 +12,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<OnboardOrganisationRequest>(&[]))
             .required(&["owner", "email"])
             .answers::<OnboardOrganisationResponse>()
-            .refuses(403, &[ScopeMissing, RoleNotInvitable, SignInPolicyLooser])
-            .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
-            .refuses(409, &[UpgradeInProgress])
-            .refuses(409, &[ApplicationWithoutRedirect])
-            .refuses(429, &[TooManyInvitations])
+            .refuses(&[ScopeMissing, RoleNotInvitable, SignInPolicyLooser, DomainNotAllowed])
+            .refuses(&[PasswordAccountsRefused, UpgradeInProgress, ApplicationWithoutRedirect])
+            .refuses(&[TooManyInvitations])
             .forward::<OnboardOrganisationRequest>(),
         Operation::post("/api/organisations/{id}/first-owner", 201)
             .named("replaceFirstOwner", "Invite another person as the first owner of a root")
@@ -24,14 +22,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<ReplaceFirstOwnerRequest>(&["organisation_id"]))
             .required(&["owner", "email"])
             .answers::<Invitation>()
-            .refuses(403, &[ScopeMissing, RoleNotInvitable])
-            .refuses(404, &[OrganisationNotFound])
-            .refuses(409, &[RootHasOwner, InvitationPending])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
-            .refuses(409, &[UpgradeInProgress])
-            .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
-            .refuses(409, &[ApplicationWithoutRedirect])
-            .refuses(429, &[TooManyInvitations])
+            .refuses(&[ScopeMissing, RoleNotInvitable, OrganisationNotFound, RootHasOwner])
+            .refuses(&[InvitationPending, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[UpgradeInProgress, DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(&[ApplicationWithoutRedirect, TooManyInvitations])
             .forward::<ReplaceFirstOwnerRequest>(),
     ]
 }

@@ -12,7 +12,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<BatchCheckPermissionsRequest>(&[]))
             .required(&["checks", "organisation_id", "permission"])
             .answers::<BatchCheckPermissionsResponse>()
-            .refuses(403, &[PermissionMissing, ScopeMissing])
+            .refuses(&[PermissionMissing, ScopeMissing])
             .forward::<BatchCheckPermissionsRequest>(),
         Operation::get("/api/permission-explanation", 200)
             .named(
@@ -22,15 +22,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ExplainPermissionRequest>(&[]))
             .required(&["organisation_id", "permission"])
             .answers::<ExplainPermissionResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<ExplainPermissionRequest>(),
         Operation::get("/api/access-explanation", 200)
             .named("explainAccess", "Explain why a person cannot get in")
             .query(Field::all::<ExplainAccessRequest>(&[]))
             .answers::<ExplainAccessResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound])
             .forward::<ExplainAccessRequest>(),
         Operation::get("/api/permitted-organisations", 200)
             .named(
@@ -49,8 +47,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ListSubjectPermissionsRequest>(&[]))
             .required(&["organisation_id"])
             .answers::<ListSubjectPermissionsResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<ListSubjectPermissionsRequest>(),
     ]
 }

@@ -14,7 +14,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::get("/api/me/data", 200)
             .named("exportOwnData", "Download the caller's data, after a recent sign-in")
             .answers::<PersonalData>()
-            .refuses(409, &[RecentSignInRequired, SecondFactorRequired])
+            .refuses(&[RecentSignInRequired, SecondFactorRequired])
             .handle(get),
     ]
 }

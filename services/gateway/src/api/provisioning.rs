@@ -16,24 +16,23 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::get("/api/directories/{id}/scim", 200)
             .named("getScimStatus", "Read the state of a directory's SCIM provisioning")
             .answers::<GetScimStatusResponse>()
-            .refuses(404, &[DirectoryNotFound])
+            .refuses(&[DirectoryNotFound])
             .handle(|call: Call| of_directory(call).forward::<GetScimStatusRequest>()),
         Operation::post("/api/directories/{id}/scim/tokens", 200)
             .named("rotateScimToken", "Issue or rotate a SCIM token, and show it once")
             .body(Field::all::<RotateScimTokenRequest>(&["directory_id"]))
             .answers::<RotateScimTokenResponse>()
-            .refuses(404, &[DirectoryNotFound])
-            .refuses(409, &[DirectoryIsDraft])
+            .refuses(&[DirectoryNotFound, DirectoryIsDraft])
             .handle(rotate),
         Operation::delete("/api/directories/{id}/scim/tokens", 204)
             .named("revokeScimTokens", "Revoke all SCIM tokens of a directory")
-            .refuses(404, &[DirectoryNotFound])
+            .refuses(&[DirectoryNotFound])
             .handle(|call: Call| of_directory(call).forward::<RevokeScimTokensRequest>()),
         Operation::get("/api/directories/{id}/groups", 200)
             .named("listGroups", "List a directory's groups; without `limit`, 100 of them")
             .query(Field::all::<FindGroupsRequest>(&["directory_id", "id"]))
             .answers::<FindGroupsResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .handle(groups),
         Operation::get("/api/directories/{id}/provisioned-groups", 200)
             .named(
@@ -42,19 +41,19 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .query(Field::all::<ListProvisionedGroupsRequest>(&["directory_id"]))
             .answers::<ListProvisionedGroupsResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .handle(|call: Call| of_directory(call).forward::<ListProvisionedGroupsRequest>()),
         Operation::get("/api/directories/{id}/provisioned-people", 200)
             .named("listProvisionedPeople", "List a directory's people with their groups")
             .query(Field::all::<ListProvisionedPeopleRequest>(&["directory_id"]))
             .answers::<ListProvisionedPeopleResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .handle(|call: Call| of_directory(call).forward::<ListProvisionedPeopleRequest>()),
         Operation::get("/api/directories/{id}/group-mappings", 200)
             .named("listGroupMappings", "List the group mappings of a directory")
             .query(Field::all::<ListGroupMappingsRequest>(&["directory_id"]))
             .answers::<ListGroupMappingsResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .handle(|call: Call| of_directory(call).forward::<ListGroupMappingsRequest>()),
         Operation::post("/api/directories/{id}/group-mappings", 201)
             .named("createGroupMapping", "Map a group to roles")
@@ -73,15 +72,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             }))
             .answers::<CreateGroupMappingResponse>()
             .with_location("/api/group-mappings/{id}")
-            .refuses(409, &[ResourceKeyTaken])
+            .refuses(&[ResourceKeyTaken])
             .saves_mapping()
             .handle(|call: Call| of_directory(call).forward::<CreateGroupMappingRequest>()),
         Operation::get("/api/group-mappings/{id}", 200)
             .named("getGroupMapping", "Read a group mapping")
             .answers::<GroupMapping>()
             .with_etag()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[GroupMappingNotFound])
+            .refuses(&[PermissionMissing, GroupMappingNotFound])
             .forward::<GetGroupMappingRequest>(),
         Operation::patch("/api/group-mappings/{id}", 200)
             .named("updateGroupMapping", "Change a group mapping")
@@ -97,7 +95,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body([Field::etag()])
             .body_example(json!({"roles": ["approver", "user"]}))
             .answers::<UpdateGroupMappingResponse>()
-            .refuses(404, &[GroupMappingNotFound])
+            .refuses(&[GroupMappingNotFound])
             .saves_mapping()
             .forward::<UpdateGroupMappingRequest>(),
         Operation::delete("/api/group-mappings/{id}", 200)
@@ -105,15 +103,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .conditional()
             .query(Field::some::<DeleteGroupMappingRequest>(&["validate_only"]))
             .answers::<DeleteGroupMappingResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[GroupMappingNotFound])
+            .refuses(&[PermissionMissing, GroupMappingNotFound])
             .forward::<DeleteGroupMappingRequest>(),
         Operation::post("/api/group-mappings/{id}/confirm", 200)
             .named("confirmGroupMapping", "Enable a group mapping that a move has disabled")
             .conditional()
             .query(Field::some::<ConfirmGroupMappingRequest>(&["validate_only"]))
             .answers::<ConfirmGroupMappingResponse>()
-            .refuses(404, &[GroupMappingNotFound])
+            .refuses(&[GroupMappingNotFound])
             .saves_mapping()
             .forward::<ConfirmGroupMappingRequest>(),
         Operation::post("/api/group-mappings/{id}/take-over", 200)
@@ -121,14 +118,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .conditional()
             .query(Field::some::<TakeOverDirectRolesRequest>(&["validate_only"]))
             .answers::<TakeOverDirectRolesResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[GroupMappingNotFound])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, GroupMappingNotFound, OrganisationArchived])
+            .refuses(&[OrganisationSuspended])
             .forward::<TakeOverDirectRolesRequest>(),
         Operation::post("/api/group-mapping-changes/{id}/undo", 200)
             .named("undoGroupMappingChange", "Undo a change or a deletion of a group mapping")
             .answers::<UndoGroupMappingChangeResponse>()
-            .refuses(404, &[GroupMappingNotFound])
+            .refuses(&[GroupMappingNotFound])
             .saves_mapping()
             .forward::<UndoGroupMappingChangeRequest>(),
         // Staff with `users.manage` may read these too.
@@ -139,7 +135,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .query(Field::all::<GetDirectoryNoticesRequest>(&[]))
             .answers::<GetDirectoryNoticesResponse>()
-            .refuses(403, &[PermissionMissing])
+            .refuses(&[PermissionMissing])
             .forward::<GetDirectoryNoticesRequest>(),
     ]
 }
@@ -184,10 +180,9 @@ impl Operation {
     /// Adds what all operations share that save a mapping.
     fn saves_mapping(self) -> Self {
         self.with_etag()
-            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
-            .refuses(404, &[DirectoryNotFound, OrganisationNotFound, ApplicationNotFound])
-            .refuses(409, &[GroupMappingExists, GroupLimitReached])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, GrantCeilingExceeded, DirectoryNotFound])
+            .refuses(&[OrganisationNotFound, ApplicationNotFound, GroupMappingExists])
+            .refuses(&[GroupLimitReached, OrganisationArchived, OrganisationSuspended])
     }
 }
 

@@ -19,24 +19,22 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "to_self",
             ]))
             .answers::<ListRolesResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-            .refuses(409, &[SecondFactorRequired])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound])
+            .refuses(&[SecondFactorRequired])
             .forward::<ListRolesRequest>(),
         create("/api/applications/{id}/roles", "createApplicationRole"),
         Operation::get("/api/applications/{id}/roles", 200)
             .named("listApplicationRoles", "List roles")
             .query(Field::all::<ListRolesRequest>(&["application_id"]))
             .answers::<ListRolesResponse>()
-            .refuses(403, &[PermissionMissing])
-            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-            .refuses(409, &[SecondFactorRequired])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound])
+            .refuses(&[SecondFactorRequired])
             .forward::<ListRolesRequest>(),
         Operation::get("/api/roles/{id}", 200)
             .named("getRole", "Read a role")
             .answers::<Role>()
             .with_etag()
-            .refuses(404, &[RoleNotFound])
+            .refuses(&[RoleNotFound])
             .forward::<GetRoleRequest>(),
         Operation::patch("/api/roles/{id}", 200)
             .named("updateRole", "Change a role")
@@ -46,21 +44,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body([Field::etag()])
             .answers::<Role>()
             .with_etag()
-            .refuses(403, &[PermissionMissing, RolesReserved, GrantCeilingExceeded])
-            .refuses(404, &[RoleNotFound])
-            .refuses(409, &[RoleBuiltIn, LastOwner, UpgradeInProgress])
-            .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotFound])
+            .refuses(&[RoleBuiltIn, LastOwner, UpgradeInProgress, OrganisationArchived])
+            .refuses(&[OrganisationSuspended])
             .forward::<UpdateRoleRequest>(),
         Operation::delete("/api/roles/{id}", 204)
             .named("deleteRole", "Delete a role")
             .idempotent()
             .query(Field::all::<DeleteRoleRequest>(&["id"]))
-            .refuses(
-                403,
-                &[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotInvitable],
-            )
-            .refuses(404, &[RoleNotFound])
-            .refuses(409, &[RoleHeld, RoleBuiltIn, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(&[RoleNotFound, RoleHeld, RoleBuiltIn, OrganisationArchived])
+            .refuses(&[OrganisationSuspended])
             .forward::<DeleteRoleRequest>(),
     ]
 }
@@ -75,9 +69,8 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .answers::<Role>()
         .with_etag()
         .with_location("/api/roles/{id}")
-        .refuses(403, &[PermissionMissing, RolesReserved, GrantCeilingExceeded])
-        .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-        .refuses(409, &[RoleExists, UpgradeInProgress])
-        .refuses(409, &[OrganisationArchived, OrganisationSuspended])
+        .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, OrganisationNotFound])
+        .refuses(&[ApplicationNotFound, RoleExists, UpgradeInProgress, OrganisationArchived])
+        .refuses(&[OrganisationSuspended])
         .forward::<CreateRoleRequest>()
 }

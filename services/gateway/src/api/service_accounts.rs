@@ -29,13 +29,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(organisation_id())
             .required(&["name"])
             .answers::<CreateServiceAccountResponse>()
-            .refuses(409, &[ServiceAccountExists, UpgradeInProgress])
+            .refuses(&[ServiceAccountExists, UpgradeInProgress])
             .forward::<CreateServiceAccountRequest>(),
         Operation::get("/api/service-accounts/{id}", 200)
             .named("getServiceAccount", "Read a service account")
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &[ServiceAccountNotFound])
+            .refuses(&[ServiceAccountNotFound])
             .forward::<GetServiceAccountRequest>(),
         Operation::patch("/api/service-accounts/{id}", 200)
             .named(
@@ -49,12 +49,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"disabled": true}))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &[ServiceAccountNotFound])
-            .refuses(409, &[ServiceAccountBuiltIn])
+            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn])
             .handle(update),
         Operation::delete("/api/service-accounts/{id}", 204)
             .named("deleteServiceAccount", "Delete a service account")
-            .refuses(409, &[ServiceAccountBuiltIn])
+            .refuses(&[ServiceAccountBuiltIn])
             .forward::<DeleteServiceAccountRequest>(),
         Operation::post("/api/service-accounts/{id}/secret", 200)
             .named(
@@ -63,8 +62,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
             .answers::<RotateServiceAccountSecretResponse>()
-            .refuses(404, &[ServiceAccountNotFound])
-            .refuses(409, &[ServiceAccountBuiltIn])
+            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn])
             .forward::<RotateServiceAccountSecretRequest>(),
         Operation::put("/api/service-accounts/{id}/workload", 200)
             .named("setServiceAccountWorkload", "Bind a service account to a workload, or to none")
@@ -77,8 +75,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             }))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &[ServiceAccountNotFound])
-            .refuses(409, &[ServiceAccountBuiltIn, UpgradeInProgress])
+            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn, UpgradeInProgress])
             .forward::<SetServiceAccountWorkloadRequest>(),
         Operation::post("/api/service-accounts/token", 200)
             .named("issueServiceToken", "Get an access token for a service account")
@@ -86,9 +83,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<IssueServiceTokenRequest>(&[]))
             .required(&["name"])
             .answers_as::<ServiceToken>(JSON)
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(403, &[ApiCredentialRefused])
-            .refuses(409, &[OrganisationSuspended])
+            .refuses(&[CredentialsInvalid, ApiCredentialRefused, OrganisationSuspended])
             .handle(issue_token),
     ]
 }

@@ -28,10 +28,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )])
             .required(&["email", "password"])
             .answers_as::<Tokens>(JSON)
-            .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[PasswordChangeRequired, EmailDisputed])
-            .refuses(409, &[SecondFactorRequired])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[CredentialsInvalid, PasswordChangeRequired, EmailDisputed])
+            .refuses(&[SecondFactorRequired, TooManyAttempts])
             .handle(create),
         Operation::post("/api/sessions/refresh", 200)
             .named("refreshSession", "Exchange a refresh token for new tokens")
@@ -39,8 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<RefreshSessionRequest>(&[]))
             .required(&["refresh_token"])
             .answers_as::<Tokens>(JSON)
-            .refuses(401, &[RefreshTokenInvalid, RefreshTokenReused])
-            .refuses(409, &[SecondFactorRequired])
+            .refuses(&[RefreshTokenInvalid, RefreshTokenReused, SecondFactorRequired])
             .handle(refresh),
         Operation::post("/api/forgotten-password", 204)
             .named(
@@ -50,7 +47,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .for_everybody()
             .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
             .required(&["email"])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[TooManyAttempts])
             .handle(forgotten_password),
         Operation::delete("/api/sessions/current", 204)
             .named("endCurrentSession", "Sign out")

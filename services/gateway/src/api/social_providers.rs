@@ -21,7 +21,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listSocialProviders", "List social providers")
             .query(Field::all::<ListSocialProvidersRequest>(&[]))
             .answers::<ListSocialProvidersResponse>()
-            .refuses(403, &[ScopeMissing])
+            .refuses(&[ScopeMissing])
             .forward::<ListSocialProvidersRequest>(),
         Operation::post("/api/social-providers", 201)
             .named("createSocialProvider", "Create a social provider")
@@ -39,15 +39,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<SocialProvider>()
             .with_location("/api/social-providers/{id}")
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(409, &[SocialProviderExists, TooManySocialProviders, UpgradeInProgress])
+            .refuses(&[ScopeMissing, SocialProviderExists, TooManySocialProviders])
+            .refuses(&[UpgradeInProgress])
             .forward::<CreateSocialProviderRequest>(),
         Operation::get("/api/social-providers/{id}", 200)
             .named("getSocialProvider", "Read a social provider")
             .answers::<SocialProvider>()
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[SocialProviderNotFound])
+            .refuses(&[ScopeMissing, SocialProviderNotFound])
             .forward::<GetSocialProviderRequest>(),
         Operation::patch("/api/social-providers/{id}", 200)
             .named("updateSocialProvider", "Change a social provider")
@@ -57,28 +56,22 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"client_secret": "SECRET"}))
             .answers::<SocialProvider>()
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[SocialProviderNotFound])
-            .refuses(409, &[UpgradeInProgress])
+            .refuses(&[ScopeMissing, SocialProviderNotFound, UpgradeInProgress])
             .forward::<UpdateSocialProviderRequest>(),
         Operation::post("/api/social-providers/{id}/activate", 200)
             .named("activateSocialProvider", "Activate a social provider after a trial sign-in")
             .answers::<SocialProvider>()
             .with_etag()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[SocialProviderNotFound])
-            .refuses(409, &[TrialRequired, UpgradeInProgress])
+            .refuses(&[ScopeMissing, SocialProviderNotFound, TrialRequired, UpgradeInProgress])
             .forward::<ActivateSocialProviderRequest>(),
         Operation::delete("/api/social-providers/{id}", 204)
             .named("deleteSocialProvider", "Delete a social provider with its linked identities")
-            .refuses(403, &[ScopeMissing])
-            .refuses(409, &[UpgradeInProgress])
+            .refuses(&[ScopeMissing, UpgradeInProgress])
             .forward::<DeleteSocialProviderRequest>(),
         Operation::get("/api/social-providers/{id}/findings", 200)
             .named("checkSocialProvider", "Test the connection to a social provider")
             .answers::<CheckSocialProviderResponse>()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[SocialProviderNotFound])
+            .refuses(&[ScopeMissing, SocialProviderNotFound])
             .forward::<CheckSocialProviderRequest>(),
     ]
 }

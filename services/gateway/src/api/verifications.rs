@@ -13,19 +13,15 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<SendVerificationCodeRequest>(&[]))
             .body_example(json!({"email": "ada@example.com"}))
             .answers::<SendVerificationCodeResponse>()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[ApplicationNotFound])
-            .refuses(409, &[PhonesUnsupported, PhoneCountryNotAllowed])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[ScopeMissing, ApplicationNotFound, PhonesUnsupported])
+            .refuses(&[PhoneCountryNotAllowed, TooManyAttempts])
             .forward::<SendVerificationCodeRequest>(),
         Operation::post("/api/verification-codes/check", 204)
             .named("checkVerificationCode", "Check a verification code; it works once")
             .body(Field::all::<CheckVerificationCodeRequest>(&[]))
             .body_example(json!({"email": "ada@example.com", "code": "123456"}))
             .required(&["code"])
-            .refuses(403, &[ScopeMissing])
-            .refuses(400, &[CodeWrong])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[ScopeMissing, CodeWrong, TooManyAttempts])
             .forward::<CheckVerificationCodeRequest>(),
         Operation::post("/api/registrations", 201)
             .named(
@@ -41,16 +37,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["email", "application_id"])
             .answers::<Registration>()
             .with_location("/api/registrations/{id}")
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[ApplicationNotFound])
-            .refuses(409, &[RedirectNotRegistered])
-            .refuses(429, &[TooManyAttempts])
+            .refuses(&[ScopeMissing, ApplicationNotFound, RedirectNotRegistered, TooManyAttempts])
             .forward::<CreateRegistrationRequest>(),
         Operation::get("/api/registrations/{id}", 200)
             .named("getRegistration", "Read a registration")
             .answers::<Registration>()
-            .refuses(403, &[ScopeMissing])
-            .refuses(404, &[RegistrationNotFound])
+            .refuses(&[ScopeMissing, RegistrationNotFound])
             .forward::<GetRegistrationRequest>(),
     ]
 }

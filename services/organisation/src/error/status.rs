@@ -3,25 +3,26 @@ use std::time::Duration;
 use api::organisation::v1::ErrorReason;
 use sea_orm::{DbErr, SqlErr};
 use service::{internal, invalid, refusal, unavailable};
-use tonic::{Code::Unavailable, Status};
+use tonic::Status;
 
-use super::{DOMAIN, Error, Refusal};
+use super::Error;
+
+const DOMAIN: &str = "organisation.usher";
 
 impl From<Error> for Status {
     fn from(error: Error) -> Self {
-        if let Some(Refusal { code, reason, message, metadata, retry_after }) = error.refusal() {
+        if let Some(reason) = error.reason() {
+            let metadata = error.metadata();
             let message = match metadata.iter().find(|(key, _)| ["required", "scope"].contains(key))
             {
-                Some((_, scope)) => format!("{message}; the scope {scope} would allow this"),
-                None => message.to_owned(),
+                Some((_, scope)) => format!("{error}; the scope {scope} would allow this"),
+                None => error.to_string(),
             };
-            return refusal(DOMAIN, code, reason, message, &metadata, retry_after);
+            return refusal(DOMAIN, reason.code(), reason, message, &metadata, error.retry_after());
         }
         match error {
             Error::Invalid(fields) => invalid(&fields),
-            Error::NotPending(_) => {
-                unavailable("another call changed the invitation at the same time")
-            }
+            Error::NotPending(_) => unavailable(error),
             Error::Database(error) if db::is_unavailable(&error) => unavailable(error),
             // Another call deleted a row that this one refers to. The next attempt gets "not found".
             Error::Database(error) if refers_to_nothing(&error) => unavailable(error),
@@ -41,5 +42,6 @@ fn refers_to_nothing(error: &DbErr) -> bool {
 fn peer_unavailable(status: &Status) -> Status {
     tracing::warn!(code = ?status.code(), "another service is unavailable");
     let second = Some(Duration::from_secs(1));
-    refusal(DOMAIN, Unavailable, ErrorReason::PeerUnavailable, "try again in a moment", &[], second)
+    let reason = ErrorReason::PeerUnavailable;
+    refusal(DOMAIN, reason.code(), reason, "try again in a moment", &[], second)
 }

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use api::{Reason, descriptors};
 use axum::{http::StatusCode, routing::MethodFilter};
-use gateway_web::http::problem::Problem;
+use gateway_web::http::problem::{Problem, http_status};
 use kernel::{Fields, Malformed};
 use prost::Name;
 use prost_reflect::MessageDescriptor;
@@ -166,7 +166,7 @@ impl Operation {
     /// Declares that the operation supports the header `If-Match`.
     pub fn conditional(mut self) -> Self {
         self.is_conditional = true;
-        self.refuses(409, &[Reason::EtagMismatch]).refuses(412, &[Reason::EtagMismatch])
+        self.refuses(&[Reason::EtagMismatch]).refuses_with(412, Reason::EtagMismatch)
     }
 
     /// Declares that the response has the header `ETag`.
@@ -220,9 +220,17 @@ impl Operation {
         self
     }
 
-    /// Adds reasons that an error with this status can have, besides those that all operations share.
-    pub fn refuses(mut self, status: u16, reasons: &[Reason]) -> Self {
-        self.refusals.entry(status).or_default().extend(reasons);
+    /// Adds the services' reasons that an error can have, besides those that all operations share.
+    pub fn refuses(self, reasons: &[Reason]) -> Self {
+        reasons.iter().fold(self, |operation, &reason| {
+            let code = reason.code().expect("a reason of a service");
+            operation.refuses_with(http_status(code).as_u16(), reason)
+        })
+    }
+
+    /// Adds a reason whose status the gateway chooses itself.
+    pub fn refuses_with(mut self, status: u16, reason: Reason) -> Self {
+        self.refusals.entry(status).or_default().push(reason);
         self
     }
 

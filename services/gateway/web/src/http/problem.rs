@@ -190,7 +190,7 @@ impl Problem {
 }
 
 /// Returns the HTTP status for a gRPC code. Codes that tell the caller nothing useful become 500.
-fn http_status(code: Code) -> StatusCode {
+pub fn http_status(code: Code) -> StatusCode {
     match code {
         Code::InvalidArgument | Code::OutOfRange => StatusCode::BAD_REQUEST,
         Code::Unauthenticated => StatusCode::UNAUTHORIZED,
