@@ -244,7 +244,8 @@ impl Settings {
         ];
         for (name, part, is_embedded) in parts {
             let is_allowed = self.allow_embedded.iter().any(|allowed| allowed == part);
-            // A malformed value has its own error. The embedded part only stands in for it.
+            // A malformed value is already reported, and the parser falls back to the embedded default. The operator
+            // did not choose that default, so it gets no second error.
             let is_chosen = reader.has(name) && !reader.has_rejected(name);
             if is_embedded && !is_allowed && is_chosen && reader.reads(name) {
                 reader.wrong.push(format!(

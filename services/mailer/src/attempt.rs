@@ -45,17 +45,18 @@ pub(crate) struct MailRequest<'a> {
     pub variables: Vec<(&'a str, String)>,
     /// The variable that names roles, with its value for a template in English.
     pub english_roles: Option<(&'a str, String)>,
-    /// The variables that the last release of the notification service does not know.
+    /// Variables that the previous release of the notification service does not know, so they are sent separately.
     pub newer_variables: HashMap<String, TranslatedValue>,
     /// The expiry of the link or code in the email, if it has one.
     pub link_end: Option<Time>,
-    /// Only invitation emails go in groups.
+    /// Set only for invitation emails, which are prepared in groups to share their calls. See [`crate::groups`].
     pub group: Option<Member>,
 }
 
 /// The language of an email. Empty tags mean the platform's default.
 pub(crate) struct MailLocale {
-    /// The tag that the cause of the email names. Only this is recorded, because tenants read the delivery.
+    /// The language tag that the sender chose. Only this tag is stored with the delivery: tenants can read deliveries,
+    /// and must not learn the language of the recipient's account.
     named: String,
     /// The tag of the language to write in.
     pub reader: String,
@@ -105,11 +106,11 @@ struct Attempt {
 
 /// Time for the mail server to accept one email.
 ///
-/// RFC 5321 asks a client to wait for each answer, up to half an hour in all. The broker also waits half an
-/// hour for an acknowledgement. So a message may be held for 25 minutes:
+/// RFC 5321's timeouts for the server's replies add up to half an hour, but the broker waits only that long for the
+/// event to be acknowledged. To stay below the broker's limit, handling an event may take 25 minutes:
 ///
-/// - 6 for its turn and the calls before the email,
-/// - 17 for the email, 13 of them for the answer to its last byte,
+/// - 6 for waiting for a turn and for the calls before sending,
+/// - 17 for sending (this timeout), including 13 for the server to receive and confirm the email's content,
 /// - 2 for recording the attempt.
 const SEND_TIMEOUT: Duration = Duration::from_secs(17 * 60);
 
@@ -177,7 +178,7 @@ pub(crate) async fn deliver(
         tracing::info!(delivery_id, state, "nothing is left to send");
         return dead_letter(&delivery).map_or(Ok(()), Err);
     }
-    let differing = english_roles.into_iter().filter(|it| !variables.contains(it));
+    let differing = english_roles.into_iter().filter(|roles| !variables.contains(roles));
     let english_variables = differing.map(|(name, text)| (name.to_owned(), text)).collect();
     let given = variables.into_iter().filter(|(_, text)| !text.is_empty());
     let variables = given.map(|(name, text)| (name.to_owned(), text)).collect();
@@ -205,9 +206,10 @@ pub(crate) async fn deliver(
 ///
 /// The event is then dead-lettered. An operator can inspect and replay it.
 fn dead_letter(delivery: &Delivery) -> Option<HandlerError> {
-    let by_us = delivery.state() == DeliveryState::Failed
+    let is_abandoned = delivery.state() == DeliveryState::Failed
         && ["exhausted", "crash_loop"].contains(&delivery.reason.as_str());
-    by_us.then(|| HandlerError::Reject(format!("the delivery was abandoned: {}", delivery.reason)))
+    is_abandoned
+        .then(|| HandlerError::Reject(format!("the delivery was abandoned: {}", delivery.reason)))
 }
 
 /// Makes one attempt and records its outcome.
@@ -223,7 +225,8 @@ async fn attempt(
     // A shutdown waits until an email that was sent is recorded.
     let in_flight = mailer.drain.work.token();
     let failure = send(mailer, auth.clone(), turn, &mut attempt).await.err();
-    let _in_flight = failure.is_none().then_some(in_flight);
+    let was_sent = failure.is_none();
+    let _in_flight = was_sent.then_some(in_flight);
     let Attempt { delivery, claim_id, link_end, sender, recipient, .. } = attempt;
     let retry_step = mailer.retry_steps.after_or_last(cause.attempt);
     let submission = Submission {
@@ -261,7 +264,7 @@ async fn attempt(
         link_expires_at: link_end.map(api::timestamp),
     };
     let noting = async {
-        // An unreadable answer has probably accepted the email.
+        // If the mail server's reply was unreadable, the server has probably accepted the email.
         if failure.as_ref().is_none_or(|failure| failure.reason == "unreadable") {
             mailer.refusals.note_success(&submission).await;
         }
@@ -278,7 +281,8 @@ async fn attempt(
     };
     let is_refused = outcome == AttemptOutcome::Failed;
     match recorded {
-        // The notification service will ask for the email again. Meanwhile, those behind it get their first attempt.
+        // Many emails were refused in a row, so the notification service has requeued this email and will request it
+        // again. Report a deferral, so that the email leaves the send window and later emails can be tried meanwhile.
         Some(delivery) if is_refused && delivery.state() == DeliveryState::Queued => {
             MailPace::note_deferral(&mailer.cache, cause.id).await;
             tracing::warn!(delivery_id, kind, "the email waits, because others were refused, too");
@@ -291,7 +295,7 @@ async fn attempt(
         // The email has bounced although sending it seemed to fail: the mail server had taken it, and then broke
         // the connection.
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
-        // The event is a copy for an early retry. The first one still waits for the planned attempts.
+        // This event is a copy, made for an early retry. The original event still gets its scheduled retries.
         _ if !cause.must_arrive => Ok(()),
         Some(delivery) if delivery.state() == DeliveryState::Failed => {
             dead_letter(&delivery).map_or(Ok(()), Err)
@@ -302,8 +306,8 @@ async fn attempt(
     }
 }
 
-/// Asks for the next attempt. The bus would dead-letter the event after its last step, but only the notification service
-/// may end the retries.
+/// Asks for the next attempt. Only the notification service may decide to give up, but after the last retry step a
+/// `Retry` would make the bus dead-letter the event. So from then on this returns `Defer`, with the last step's delay.
 fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
     match mailer.retry_steps.after(cause.attempt) {
         Some(_) => HandlerError::Retry(why.to_owned()),

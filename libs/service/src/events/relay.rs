@@ -44,7 +44,7 @@ pub(crate) struct Relay {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Next {
     WaitForEvents,
-    /// Other events may be due. For example, the next event of a subject may leave when the last one has left.
+    /// More events may be due. For example, publishing an event unblocks the next event of the same subject.
     Claim,
     WaitForBus,
 }
@@ -59,7 +59,8 @@ const CONCURRENT_BATCHES: usize = 8;
 /// progress until its consumer has handled it. An event whose consumer is busy is deferred after a second.
 const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// The longest time that a claimed batch may wait for its turn, so that it is published within its lease. A
-/// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
+/// broker may need up to 40 s to publish the batch: four timeouts of 10 s each, from the wait for the connection to the
+/// last confirmation. This wait and those 40 s together must fit into the lease.
 const TURN_WAIT: Duration = Duration::from_secs(20);
 const _: () = assert!(TURN_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
 /// The time limit for a database query, including the time to reconnect.
@@ -84,7 +85,8 @@ impl Relay {
         let turns = Arc::new(Semaphore::new(turns));
         let mut batches = JoinSet::new();
         let mut next = Next::Claim;
-        // After `stop`, a relay that waits for a permit claims nothing more: the consumers stop as well.
+        // `stop` also cancels the wait for a permit, which ends the loop. The consumers are stopping too, so there is
+        // no point in claiming more events.
         while let Some(Ok(permit)) = stop.run_until_cancelled(permits.clone().acquire_owned()).await
         {
             while let Some(done) = batches.try_join_next() {
@@ -94,13 +96,13 @@ impl Relay {
                 relay.wait_for_bus(&stop).await;
                 continue;
             }
-            // This claim sees all commits so far, so they need not wake the relay.
+            // Discard a pending wake-up: the claim below sees everything that has been committed so far.
             let _ = relay.database.committed().notified().now_or_never();
             let claimed = Instant::now();
             let has_overlap = !batches.is_empty();
             let claim = relay.claim().await;
-            let is_drained = claim.as_ref().is_ok_and(|it| !it.has_more);
-            match claim.map(|it| it.rows) {
+            let is_drained = claim.as_ref().is_ok_and(|claim| !claim.has_more);
+            match claim.map(|claim| claim.rows) {
                 Ok(rows) if rows.is_empty() => drop(permit),
                 // The consumers stop as well, so these events stay in the outbox.
                 Ok(rows) if stop.is_cancelled() => relay.put_back(&rows).await,
@@ -127,11 +129,11 @@ impl Relay {
 
     /// Waits until another claim may find events.
     ///
-    /// A broker takes one batch at a time, so the next batch gathers in the outbox until the last one has left. A
-    /// batch that hangs holds it up for one poll at most.
+    /// A broker takes one batch at a time, so new events gather in the outbox until the running batch is published. If
+    /// that batch hangs, the next claim waits for one poll interval at most.
     ///
-    /// `has_overlap` is true if the last claim ran during a batch. It may then have skipped an event that had to wait
-    /// for that batch, so the end of a batch needs another claim.
+    /// `has_overlap` is true if the last claim ran while a batch was in progress. The claim may then have skipped an
+    /// event that had to wait for that batch, so the relay must claim again when the batch ends.
     async fn wait_for_events(
         &self,
         batches: &mut JoinSet<Next>,
@@ -168,7 +170,8 @@ impl Relay {
     /// Returns the most events in one claim.
     fn window(&self) -> u64 {
         match self.bus {
-            // A publish waits for the consumer here, so a slow consumer delays only its own event.
+            // On the in-process bus, publishing waits until the consumer has handled the event. With one event per
+            // batch, a slow consumer cannot hold up the other events of a batch.
             Bus::Memory(_) => 1,
             Bus::RabbitMq(_) => self.window,
         }
@@ -202,7 +205,7 @@ impl Relay {
         let answers: Vec<_> = rows.iter().zip(answers).collect();
         let taken = answers.iter().filter(|(_, answer)| answer.is_ok());
         let finished: Vec<_> = taken.map(|(row, _)| *row).collect();
-        // This comes first: if the process crashes before it, the events are sent again.
+        // Record the confirmed events first: a crash before this write publishes them a second time.
         let has_more = self.write_outcome(self.finish(&finished)).await.unwrap_or(true);
         let mut postponed = Vec::new();
         let mut bus_error = None;
@@ -337,7 +340,8 @@ pub(crate) fn measurement(service: &'static str, database: Database, infra: &Inf
     })
 }
 
-/// Counts the backlog. On the in-process bus, a refused event awaits its planned retry, so its age is no lag.
+/// Counts the backlog. On the in-process bus, refused events stay in the outbox until their scheduled retry. That wait
+/// is not relay lag, so they are left out of the age of the oldest event.
 async fn backlog(database: &Database, bus: &Bus) -> Result<outbox::Backlog, DbErr> {
     let mut backlog = outbox::backlog(database).await?;
     if matches!(bus, Bus::Memory(_)) && backlog.refused > 0 {

@@ -98,15 +98,17 @@ pub(crate) async fn form_for(
 /// `POST /sign-in`: signs a person in with a password or a passkey, or leads to their second factor. An earlier
 /// session of the browser ends.
 ///
-/// Without a password, an address at the domain of a directory leads there (303). Any other one leads on to the password.
-/// The button of a social provider leads to that provider (303), unless the typed address has a directory.
+/// If no password is sent, an address whose domain has a directory is redirected to that directory (303). Any other
+/// address gets the password step. The button of a social provider redirects to that provider (303), unless the typed
+/// address has a directory.
 ///
 /// Errors: 422 with the form for an empty field or a wrong password; 429 or 503 with the form and the waiting
 /// time.
 /// An unknown address gets the same message as a wrong password.
 ///
-/// A form that was kept goes on to its page (307), if the same person has signed in as before. That page
-/// shows it again.
+/// If the person had to sign in while submitting another form, the sign-in page carries that form's fields. They are
+/// posted on to the original page (307), provided that the same person has signed in as before. That page then shows
+/// the filled-in form again.
 async fn sign_in(
     State(gateway): State<Gateway>,
     visitor: Visitor,
@@ -146,7 +148,7 @@ async fn sign_in(
         Ok(answer) => answer,
         Err(status) => return refused(&gateway, &form, status.into()).await,
     };
-    // A device keeps its token only for the person who has signed in there last.
+    // The device token is returned unchanged only if the same person signed in last on this device.
     let is_same_person = answer.device_token == visitor.device_token;
     let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
     let status = match form.kept().is_empty() || !is_same_person {
@@ -162,7 +164,8 @@ async fn lead_to_provider(
     visitor: &Visitor,
     form: &Form,
 ) -> Result<Response, Problem> {
-    // Employees mistake "Sign in with Microsoft" for their SSO.
+    // Employees mistake the social button "Sign in with Microsoft" for their company's SSO. So if the typed address has
+    // a directory, redirect to the directory instead of the social provider.
     let email = form.text("email").trim();
     if !email.is_empty()
         && !gateway.find_directory(email).await.display_name.is_empty()
@@ -183,7 +186,8 @@ async fn lead_to_provider(
     form_again(gateway, form, problem, form_messages::TO_SOCIAL_PROVIDER).await
 }
 
-/// Leads to the directory of the typed address, or to the password. `None` if the form has asked for that already.
+/// Redirects to the directory of the typed address, or shows the password step. `None` if the submitted form already
+/// had a password field, and the caller should go on with the password sign-in.
 async fn choose_way(
     gateway: &Gateway,
     visitor: &Visitor,
@@ -278,9 +282,10 @@ async fn form_again(
 async fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
     let email = typed.text("email").trim();
     let next = local_path(typed.text("next"));
-    // The name comes from our own page, because forms of other sites are refused.
+    // The application's name can be trusted: cross-site forms are refused, so it comes from our own page.
     let application = typed.text("application");
-    // The providers depend on the address. A platform without any saves the call.
+    // The social providers on offer depend on the typed address, so look them up again. The form has the hidden field
+    // `social` only if it showed or hid providers. Without that field, the lookup is skipped.
     let may_have_providers = !typed.text("social").is_empty();
     let providers = match may_have_providers {
         true => gateway.find_directory(email).await.social_providers,

@@ -48,8 +48,7 @@ pub(super) fn endpoint() -> Endpoint<Mailbox> {
         .for_everybody()
         .query([Field::text("to", "Only emails to this address.")])
         .answers_list::<Mail>()
-        .refuses(401, &[Reason::TokenInvalid])
-        .refuses(403, &[Reason::PermissionMissing])
-        .refuses(421, &[Reason::HostUnknown])
+        .refuses(&[Reason::TokenInvalid, Reason::PermissionMissing])
+        .refuses_with(421, Reason::HostUnknown)
         .handle(find)
 }

@@ -75,7 +75,7 @@ pub(super) async fn authorise(
         Err(status) => {
             let problem = Problem::from(status);
             if problem.reason() == api::Reason::ApplicationNotFound {
-                // The page says whom to ask at the platform.
+                // The application is unknown, so the error page shows the platform's help contact.
                 follow_appearance(&gateway, "").await;
             }
             return refuse(problem, &parameters);
@@ -93,7 +93,8 @@ pub(super) async fn authorise(
     let question = match answer.next.ok_or_else(Problem::internal)? {
         Next::Code(code) => {
             let back = reply.send(&[("code", &code)]);
-            // A renewal in the background is not the sign-in that follows an invitation.
+            // The `just_joined` cookie preselects the organisation that the person has just joined, for their next
+            // interactive sign-in. Delete the cookie now, unless this is only a silent renewal (`prompt=none`).
             let is_silent = prompts(&parameters, "none");
             return Ok(if is_silent { back } else { just_joined::forget(&gateway, back) });
         }
@@ -115,7 +116,7 @@ pub(super) async fn authorise(
                 true => invitations_for(&gateway, &caller, &needed_id, &next).await,
                 false => Vec::new(),
             };
-            // Another invitation makes the person a member, but may not open this application.
+            // Only an invitation to this application counts: others give membership, but perhaps no access to it.
             let is_invited = invitations.iter().any(|it| it.application_id == needed_id);
             let refusal = Refusal::read(&gateway, &caller, &needed_id, &next).await;
             let heading = match (is_invited, refusal.is_withdrawn) {
@@ -128,7 +129,7 @@ pub(super) async fn authorise(
                 NoAccess { heading, next, invitations, refusal, ask, redirect: reply.deny() };
             match content.invitations.is_empty() && content.refusal.grantable_at.is_empty() {
                 true => page(StatusCode::FORBIDDEN, content),
-                // Accepting and granting end at the application.
+                // The forms for accepting and granting redirect to the application, which the CSP must allow.
                 false => allow_redirects(page(StatusCode::FORBIDDEN, content)),
             }
         }
@@ -148,11 +149,11 @@ pub(super) async fn authorise(
         }
     };
     follow_appearance(&gateway, &application_id).await;
-    // The way back can be a form, too.
+    // With `response_mode=form_post`, the page may have a form that posts to the application, so the CSP must allow it.
     Ok(if is_form { allow_redirects(question) } else { question })
 }
 
-/// Finds a parameter that has no translation.
+/// Finds an invalid parameter that the identity service cannot check, because `AuthoriseRequest` does not carry it.
 fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&'static str> {
     let mode = parameters.text("response_mode");
     if !mode.is_empty() && !RESPONSE_MODES.contains(&mode) {
@@ -164,17 +165,20 @@ fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Opt
 
 /// Leads to the sign-in page, and from there back to the same request.
 ///
-/// If the application wants a new sign-in, the request then says since when one counts as new. So the person is
-/// asked once, and cannot leave the sign-in out: `prompt=login` stays in the request.
+/// If the application wants a new sign-in, the current time is added to the request, and only a later sign-in counts as
+/// new. So the person is asked only once, but cannot skip the sign-in: `prompt=login` stays in the request.
 ///
-/// The sign-in page is also where people choose an account, so `select_account` does not come back from it.
+/// People also choose their account on the sign-in page, so `select_account` is removed from the resumed request.
 fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) -> Response {
-    let others = parameters.text("prompt").split(' ').filter(|it| *it != SELECT_ACCOUNT);
+    let other_prompts =
+        parameters.text("prompt").split(' ').filter(|prompt| *prompt != SELECT_ACCOUNT);
     let resumed = match prompts(parameters, SELECT_ACCOUNT) {
-        true => &parameters.with("prompt", &Vec::from_iter(others).join(" ")),
+        true => &parameters.with("prompt", &Vec::from_iter(other_prompts).join(" ")),
         false => parameters,
     };
-    // A person who can go on with their session needs no new one, unless it turns out to be too old.
+    // With `select_account`, a signed-in person may continue with their current session, so `max_age` alone does not
+    // call for a new sign-in here (unless it is 0). If the session is too old, the identity service asks for a new
+    // sign-in when the request is resumed.
     let max_age = parameters.text("max_age");
     let can_go_on = prompts(parameters, SELECT_ACCOUNT) && user().is_some() && max_age != "0";
     let is_timed = !max_age.is_empty() && !can_go_on;

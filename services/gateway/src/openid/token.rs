@@ -45,7 +45,8 @@ struct Tokens {
 
 /// `POST /oauth2/token` → 200: exchanges a code, a token or a service account's secret for tokens.
 ///
-/// A workload sends an assertion in place of the secret. Discovery omits `private_key_jwt`: no application can use it.
+/// A service account's workload can send a JWT assertion instead of the secret. Applications cannot, so the discovery
+/// document does not list `private_key_jwt`.
 ///
 /// Errors: those of [`OAuthError`].
 pub(super) async fn issue(
@@ -136,7 +137,7 @@ pub(super) async fn issue(
         scope,
         session_state: sid,
     };
-    // `Cache-Control` is the same for all responses.
+    // `Cache-Control` is set centrally for all responses, so only `Pragma` is added here.
     Ok(([(PRAGMA, "no-cache")], Json(tokens)))
 }
 

@@ -31,10 +31,10 @@ pub(crate) const KEYS: &[&str] = &[
     api::events::INVITATION_EXPIRED,
 ];
 
-/// Sends one email to the invitee for each event, whatever crashes.
+/// Sends one email to the invitee for each event. A crash never loses it, but may send it a second time.
 ///
-/// With a new link, existing users get another template than new ones. No email is sent if there is a later
-/// issue, if the invitation has ended otherwise, or if the account was erased.
+/// The email with a new link has one template for existing users and another for new users. No email is sent if the
+/// invitation has been reissued since the event, if it has ended in another way, or if the account was erased.
 ///
 /// Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1`, `….expired.v1`.
 pub(super) async fn invitation_issued(

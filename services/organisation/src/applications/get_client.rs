@@ -37,8 +37,8 @@ const MAX_ORGANISATIONS: usize = 1000;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It usually makes one query, because every token of an application waits for it. Former subjects and attributes each
-/// take another, and inherited entries two. Needs the scope `clients.read`.
+/// Every token request waits for this call, so it usually makes only one query. Former subjects and attributes take one
+/// more query each, and inherited access takes two. Needs the scope `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -73,7 +73,8 @@ pub(crate) async fn get_client(
     Ok(answer)
 }
 
-/// Selects the organisations whose access an answer needs. The claim `roles` always needs the application's own.
+/// Selects the organisations at which the person's access must be loaded. The application's own organisation is
+/// selected even if the request names another, because the `roles` claim is computed from the access there.
 fn select_places(
     connection: &db::Connection,
     application: &application::Model,
@@ -85,15 +86,15 @@ fn select_places(
     if let Some(id) = query.only_at {
         return organisation::Entity::find().filter(Organisation::Id.is_in([id, own]));
     }
-    let whose = application_access::is_of(user, application.id);
-    let mut places = applies_below::organisations(connection, whose.clone(), now)
+    let is_of_user = application_access::is_of(user, application.id);
+    let mut places = applies_below::organisations(connection, is_of_user.clone(), now)
         .order_by_desc(Organisation::Id.eq(own));
     for term in &query.terms {
         let matches = Organisation::Id.in_subquery(organisation::WORDS.owners_with(term));
         // `IS TRUE` makes PostgreSQL hash the matches. A join could compare each of them with each place.
         places = places.filter(matches.is(Expr::Constant(true.into())));
     }
-    effective_access::direct_first(places, whose, now).limit(MAX_ORGANISATIONS as u64 + 1)
+    effective_access::direct_first(places, is_of_user, now).limit(MAX_ORGANISATIONS as u64 + 1)
 }
 
 /// Returns many clients, usually with one query. Needs the scope `clients.read`.
@@ -107,13 +108,15 @@ pub(crate) async fn get_clients(
     call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let (indices, queries) = batch::parse(requests, parse);
     let answers = answer_all(service.database.read(), &queries, service.clock.now()).await?;
-    let responses = indices.into_iter().zip(answers).filter_map(|(index, it)| Some((index, it?)));
+    let responses =
+        indices.into_iter().zip(answers).filter_map(|(index, answer)| Some((index, answer?)));
     Ok(BatchGetClientsResponse { responses: responses.collect() })
 }
 
 /// Answers requests in their order. An unknown client, a search and a person who inherits access get `None`.
 ///
-/// It answers none if the people have too many roles, or too many entries with attributes.
+/// Returns an empty list if the response could be too large, because the people have too many roles or too many access
+/// entries with attributes. The caller falls back to `GetClient` for every request that gets no answer.
 async fn answer_all(
     database: &db::Connection,
     queries: &[ClientQuery],
@@ -121,8 +124,9 @@ async fn answer_all(
 ) -> Result<Vec<Option<GetClientResponse>>, DbErr> {
     let Facts { access, clients, demands } = facts::read(database, queries, now).await?;
     let Some(access) = access else { return Ok(Vec::new()) };
-    let keys =
-        queries.iter().filter_map(|it| Some(clients.get(&it.application)?.subject_keys(it.user?)));
+    let keys = queries
+        .iter()
+        .filter_map(|query| Some(clients.get(&query.application)?.subject_keys(query.user?)));
     let keys = Vec::from_iter(keys.flatten());
     let subjects = FormerSubjects::read(database, keys).await?;
     let respond = |query: &ClientQuery| {
@@ -194,7 +198,7 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     let Some(user) = fields.read_optional("user_id", &user_id, parse_id) else {
         return Err(Error::Invalid(fields));
     };
-    // Anybody can write these two into the address of a sign-in. A malformed identifier is an unknown one.
+    // `client_id` and `organisation_id` come from the sign-in URL, so a malformed id is treated as an unknown id.
     let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
@@ -211,7 +215,7 @@ struct Client {
     root_id: String,
     /// The `subject_source` of the application that JWT access tokens are for, if that is named.
     api_source: String,
-    /// Its `chosen_client_id`. May be empty.
+    /// The `chosen_client_id` of the application that JWT access tokens are for. May be empty.
     api_client_id: String,
 }
 
@@ -241,7 +245,10 @@ impl Client {
         answer.api_former_subject = subjects.get(user, &self.api_source).unwrap_or_default();
     }
 
-    /// Adds a person's access, roles and policy. `access` must include any at the application's own organisation.
+    /// Adds a person's access, roles and sign-in policy to the answer.
+    ///
+    /// If the person has access at the application's own organisation, `access` must include that entry even when
+    /// `only_at` names another organisation, because the application-wide roles are computed from the entry.
     fn add_person(
         &self,
         answer: &mut GetClientResponse,
@@ -250,7 +257,7 @@ impl Client {
         only_at: Option<Uuid>,
     ) {
         let application = &self.application;
-        // Anybody can name an organisation in a request, so that must not change these roles.
+        // Compute the application-wide roles before filtering by `only_at`, which anybody can set in a request.
         let flat_roles = flat_roles(application, &access, self.default_role.as_ref());
         if let Some(id) = only_at.map(|id| id.to_string()) {
             access.retain(|it| it.organisation_id == id);

@@ -69,7 +69,8 @@ pub(crate) struct CreateCall {
     invitation: Arc<Invitation>,
     life: Option<prost_types::Duration>,
     resource_key: String,
-    /// The result of the rate limits. A call that runs alone after its batch is not counted again.
+    /// The rate limit that this call exceeds, if any. Cached, so that a call that falls back from its batch to running
+    /// alone is not counted twice.
     exceeded: Arc<OnceCell<Option<ExceededLimit>>>,
 }
 
@@ -77,7 +78,8 @@ impl CreateCall {
     fn new(call: Arc<Call>, request: CreateInvitationRequest) -> Self {
         let CreateInvitationRequest { invitation, life, request_id: _, resource_key } = request;
         let mut invitation = invitation.unwrap_or_default();
-        // Only `usher apply` sets a key, and its file says all that an invitation offers.
+        // Only `usher apply` sets a resource key, which it uses to find the invitation again. The file being applied
+        // describes the whole offer, so the organisation's default application must not be added.
         invitation.skip_default_application |= !resource_key.is_empty();
         Self {
             call,
@@ -90,7 +92,8 @@ impl CreateCall {
 
     /// Parses and authorises the invitation.
     ///
-    /// A managing application that names no application invites for itself, if its person may offer that.
+    /// If the caller is an application with the scope `api.manage` and the request names no application, the invitation
+    /// is for the calling application, provided that the signed-in person may offer access to it.
     async fn read(
         &self,
         service: &Organisations,
@@ -111,7 +114,9 @@ impl CreateCall {
         }
         match Draft::read_with_default(service, call, destinations, invitation, *life, PLACE).await
         {
-            // Without the application its roles are unknown, so the first refusal says more.
+            // The second attempt did not name the calling application, so it may have failed only because the request
+            // has roles of that application. Prefer the first attempt's error, which says why the application could not
+            // be offered.
             Err(error @ Error::Invalid(_)) => Err(refusal.unwrap_or(error)),
             outcome => outcome,
         }

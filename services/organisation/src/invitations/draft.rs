@@ -75,7 +75,7 @@ struct ParsedInvitation {
     life: Option<Duration>,
 }
 
-/// The keys of the roles in an offer, its application, and the keys of the roles in that.
+/// Identifies an offer by its organisation role keys, its application and its application role keys.
 type OfferKey = (Vec<RoleKey>, Option<Uuid>, Vec<RoleKey>);
 
 /// The caller's rights at an organisation, and its invitation policy.
@@ -84,8 +84,9 @@ struct Destination {
     policy: InvitationPolicy,
     /// The policy's default application, if the organisation can use it and it has `assign_on_invite`.
     default_application: Option<Uuid>,
-    /// The roles and applications that were offered here without a mistake, by their names in the offer.
-    /// Each has the keys that turned out to name roles of the application.
+    /// A cache of the valid offers that were resolved for this organisation. Resolving adds a key from the offer's
+    /// `roles` to its `application_roles` if only the application has that role. Each value therefore includes the
+    /// resulting application role keys, so that a cache hit can update the offer in the same way.
     offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
     /// The email domains that the policy has allowed.
     domains: HashSet<String>,
@@ -136,11 +137,12 @@ impl Destinations {
 impl Draft {
     /// Parses and checks an invitation and the time for which its link works.
     ///
-    /// Needs `invitations.create`, and the offer must be within the grant ceiling. A service account may
-    /// offer only invitable roles; this also applies to the default role.
+    /// The caller needs `invitations.create`, and cannot offer more permissions than they have, or offer them for
+    /// longer (the grant ceiling). A service account may offer only roles that are marked as invitable. If the request
+    /// names no role, these rules apply to the default role that the invitee would get.
     ///
-    /// A caller who may invite gets all wrong fields in one answer. `place` is the prefix of the invitation's
-    /// fields there.
+    /// A caller who may invite gets all field violations in one error. `place` is the prefix of the field names in
+    /// those violations, such as `invitation.`.
     pub(crate) async fn read(
         service: &Organisations,
         call: &Call,
@@ -157,8 +159,8 @@ impl Draft {
         rights.require(Permission::InvitationsCreate)?;
         call.require_no_other_application(offer.application)?;
         offer.require(policy.required_fields(), &mut fields, place);
-        let offered = (offer.roles.clone(), offer.application, offer.application_roles.clone());
-        let resolved = match offers.get(&offered) {
+        let offer_key = (offer.roles.clone(), offer.application, offer.application_roles.clone());
+        let resolved = match offers.get(&offer_key) {
             Some((known, application_roles)) => {
                 offer.application_roles.clone_from(application_roles);
                 known.clone()
@@ -175,7 +177,7 @@ impl Draft {
             return Err(Error::Invalid(fields));
         };
         offers
-            .entry(offered)
+            .entry(offer_key)
             .or_insert_with(|| (resolved.clone(), offer.application_roles.clone()));
         let grantor =
             Grantor { kind: call.grantor_kind(), rights, to_self: is_to_self(call, &email) };
@@ -277,8 +279,8 @@ impl Draft {
 
     /// Returns the invitee's account from the identity service, which creates a missing one.
     ///
-    /// A repeated call changes nothing. Therefore it can run before the transaction, and the account can stay
-    /// if the transaction fails.
+    /// The call is idempotent, so it can run before the transaction. If the transaction then fails, the unused account
+    /// does no harm.
     pub(crate) async fn create_account(&self, service: &Organisations) -> Result<User, Error> {
         let answer =
             identity_client(service).await?.create_invited_user(self.account_request()).await;

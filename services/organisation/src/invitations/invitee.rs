@@ -20,9 +20,9 @@ pub(crate) struct Invitee {
     pub needs_link: bool,
 }
 
-/// Returns the account that has the address of an earlier invitation now. The identity service creates it if necessary.
+/// Returns the account that currently owns an earlier invitation's address. The identity service creates a missing one.
 ///
-/// The new link goes to that mailbox, which the earlier invitee may have left to somebody else.
+/// The new link is sent to this address, which may have passed from the earlier invitee to somebody else.
 pub(crate) async fn find_or_create_invitee(
     service: &Organisations,
     earlier: &invitation::Model,
@@ -62,9 +62,12 @@ pub(crate) async fn rename_account(service: &Organisations, changed: &invitation
     }
 }
 
-/// Keeps the email about the unused account at a wrong address from greeting a stranger by the invitee's name.
+/// After an invitation's address was corrected, removes the invitee's name from the account at the wrong address. That
+/// account stays unused, so its address may later get an email saying that the registration has expired. Without this
+/// reset, the email would greet a stranger by the invitee's name.
 ///
-/// A failure is only logged: the correction is stored already, and an erasure resets the name again.
+/// A failure is only logged, because the correction is already stored. If the invitee's data is erased later, the
+/// erasure repeats the reset.
 pub(crate) async fn reset_name_after_correction(
     service: &Organisations,
     wrong: &invitation::Model,

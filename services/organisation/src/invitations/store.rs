@@ -49,11 +49,14 @@ pub(crate) async fn create_all(
     wanted: Vec<(&Call, Draft, User)>,
 ) -> Result<Vec<Result<invitation::Model, Error>>, Error> {
     let mut outcomes = build(service, change, wanted).await?;
-    let rows: Vec<_> = outcomes.iter().flatten().map(|it| &it.row).collect();
+    let rows: Vec<_> = outcomes.iter().flatten().map(|new| &new.row).collect();
     let recipients: Vec<_> = rows.iter().map(|row| (row.organisation_id, &*row.email)).collect();
     let refused: HashSet<_> =
-        outcomes.iter().flatten().filter(|it| it.is_refused).map(|it| it.row.id).collect();
-    // An overdue invitation is rarely in the way, so a single row tries first. Several would break the lock order.
+        outcomes.iter().flatten().filter(|new| new.is_refused).map(|new| new.row.id).collect();
+    // An overdue invitation to the same address blocks the insert until it is marked as expired. This is rare, so a
+    // single row is inserted first, and retried after `expire_due` only if it was blocked. With several rows,
+    // `expire_due` must run first. Otherwise the blocked rows would be inserted after the others, and transactions
+    // avoid deadlocks only by inserting all rows in the same order (by organisation and address).
     let mut inserted = HashSet::new();
     if rows.len() == 1 {
         inserted = writers::invitations::insert(change, &rows, refused.clone()).await?;
@@ -94,8 +97,8 @@ pub(crate) async fn create_one(
 
 /// Builds the invitations. Refuses invitees who already have what is offered.
 ///
-/// An account that nobody has used yet does not count: an earlier invitation created it. A suspended account is
-/// invited like any other, because only its owner may learn about the suspension.
+/// An account with status `invited` does not count as an existing account, because an invitation created it. A
+/// suspended account is invited like any other, because only its owner may learn about the suspension.
 async fn build<'a>(
     service: &Organisations,
     change: &Change<'_>,
@@ -104,16 +107,19 @@ async fn build<'a>(
     let mut pairs = Vec::with_capacity(wanted.len());
     let mut enrolled = Vec::new();
     for (_, draft, account) in &wanted {
-        let invitee = parse_id(&account.id).map_err(|it| Error::Internal(it.to_string()))?;
+        let invitee = parse_id(&account.id).map_err(|error| Error::Internal(error.to_string()))?;
         pairs.push((invitee, draft.organisation));
         enrolled.extend((account.status() != UserStatus::Invited).then_some(invitee));
     }
     let held =
         membership::lock_invitees_and_read_roles(change, &enrolled, &pairs, change.now).await?;
-    let invitee_access =
-        wanted.iter().zip(&pairs).filter_map(|((_, it, _), pair)| it.access_of(pair.0));
+    let invitee_access = wanted
+        .iter()
+        .zip(&pairs)
+        .filter_map(|((_, draft, _), (invitee, _))| draft.access_of(*invitee));
     let access = application_access::held(change, &invitee_access.collect::<Vec<_>>()).await?;
     let build = |((call, draft, account), pair): ((&'a Call, Draft, User), (Uuid, Uuid))| {
+        let (invitee, _) = pair;
         let has_account = match account.status() {
             UserStatus::Invited => false,
             UserStatus::Active | UserStatus::Suspended | UserStatus::Disposed => true,
@@ -123,16 +129,17 @@ async fn build<'a>(
                 ));
             }
         };
-        // The member with an unverified address may not be the person who reads its mailbox.
+        // Refuse an invitee who already has everything that is offered, unless the account was imported with an
+        // unverified address. In that case the mailbox may belong to somebody other than the existing member.
         if !account.email_unverified
-            && draft.is_access_held(pair.0, &access)
+            && draft.is_access_held(invitee, &access)
             && draft.roles.are_among(held.get(&pair))
         {
-            return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(pair.0) });
+            return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(invitee) });
         }
         let is_refused = has_account && !account.email_unverified && draft.refuses_accounts;
         let Draft { root, is_bulk, .. } = draft;
-        let mut row = draft.row(service, pair.0, change.now);
+        let mut row = draft.row(service, invitee, change.now);
         row.needs_link = account.email_given_up;
         Ok(NewInvitation { call, row, root, is_bulk, is_refused })
     };
@@ -141,7 +148,8 @@ async fn build<'a>(
 
 /// Deletes new invitations to existing accounts where the organisation refuses these.
 ///
-/// They are inserted first, because a pending invitation has its own error: the inviter can send it again.
+/// The rows are inserted before this check so that a conflict with a pending invitation is found first. That error is
+/// more useful, because it tells the inviter that the pending invitation can be resent.
 async fn refuse_existing_accounts(
     change: &Change<'_>,
     outcomes: &mut [Result<NewInvitation<'_>, Error>],
@@ -173,6 +181,8 @@ async fn record_created(
     }
     mail_queue::add(change, mails).await?;
     audit::write::insert(change, records).await?;
-    // The email names the inviter. This comes last, so that the inserts before it share a statement.
-    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await
+    // Store the inviters' names for the emails. On PostgreSQL, inserts such as the audit records above are buffered and
+    // sent as one statement before the next query. This call runs a query, so it comes last to avoid flushing the
+    // buffer early.
+    people::remember_callers(change, created.iter().map(|new| &**new.call).collect()).await
 }

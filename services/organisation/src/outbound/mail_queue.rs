@@ -1,25 +1,35 @@
 //! The emails about invitations that wait for their turn.
 //!
-//! A broker's queue knows neither classes nor tenants, and links would expire in it. So the events of bulk emails, and
-//! those of a flood of single ones, are held in the database. [`dispatch`] publishes them as earlier emails leave.
+//! A broker's queue cannot tell bulk emails from single invitations, or one tenant from another, and links would expire
+//! while they wait there. So the events of bulk emails are held in the database, as are those of single invitations
+//! during a burst. [`dispatch`] publishes held events as earlier emails are sent.
 //!
-//! Bulk emails are those of imports, reminders, expiry notices and bulk resends. Single invitations skip the queue
-//! until their root has a window of them in flight. Each class has a window of eight seconds at the send rate: at
-//! least five emails, and at most 192 (48 without RabbitMQ), plus those sent in the last half second. Roots share it
-//! equally, and some room stays free for a root that comes later.
+//! There are two classes: bulk emails (imports, reminders, expiry notices and bulk resends) and single invitations.
+//! Each class has a window, which limits its emails in flight: those that are published but have no outcome yet. The
+//! window's size is the number of emails that the mailers send in eight seconds, but at least five. Its cap is 192 (48
+//! without RabbitMQ). The cap is halved while the other class has emails waiting for a turn, and raised by the number
+//! of emails sent in the last half second.
 //!
-//! A greylisted email, or one to a full mailbox, leaves the window at once. The mailer reports it through the cache,
-//! unless 50 in a row were deferred. Other deferred emails count only against their own root. Without any outcomes,
-//! the release stops at a few hundred emails. Probes follow at intervals that grow to half an hour, and each further
-//! root gets one.
+//! Root organisations share the window equally. Some extra room is reserved, so that a root that starts sending later
+//! need not wait for the others. Single invitations skip the queue until their root has a full window in flight.
 //!
-//! A wait of a minute or more moves the expiry and the reminder by as much, in steps and at the release. A changed
-//! expiry moves only by the wait after the change. The etag and the membership's dates stay. A reminder extends no
-//! link, and is dropped if the link would expire first.
+//! If the mail server defers an email because of greylisting or a full mailbox, other emails are not affected. So the
+//! mailer reports the deferral through the cache, and the email leaves the window at once. After 50 deferrals in a row,
+//! the problem is probably general, and the mailer stops reporting them. Other deferred emails count only against their
+//! own root's share.
 //!
-//! A resend publishes the email's first event again, only for the mailers. Revoking, accepting or resending an
-//! invitation cancels its held email. Stopping an import, or archiving or moving an organisation, does not.
-//! A suspended root gets no turns, so its emails wait until it is resumed.
+//! If no outcomes arrive at all, releasing stops after a few hundred emails. To find out whether sending works again,
+//! one email at a time is then released as a probe, at intervals that grow to half an hour. Each root that starts
+//! sending during that time also gets a probe.
+//!
+//! If an email is held for a minute or more, the invitation's expiry and reminder are postponed by the time waited:
+//! periodically during the wait, and again at the release. If somebody changes the expiry, only the wait after that
+//! change counts. The etag and the membership's dates do not change. A held reminder does not extend the link, and is
+//! dropped if the link would expire before the reminder is sent.
+//!
+//! Resending an email republishes its original event, to the mailers only. Revoking or accepting an invitation, or
+//! reissuing it with a new link, cancels its held email. Stopping an import, or archiving or moving an organisation,
+//! does not. A suspended root gets no turns, so its emails wait until the root is resumed.
 
 pub(crate) mod backlog;
 pub(crate) mod dispatch;
@@ -60,17 +70,18 @@ pub(crate) struct MailQueue {
     local: Arc<Mutex<LocalState>>,
 }
 
-/// The budget for single emails that are published at once. They have no row, so they cost no statement.
+/// Tracks the single emails that skip the queue. They are counted in memory, so they need no database write.
 #[derive(Default)]
 struct LocalState {
-    /// Those of them that are in flight.
+    /// The emails that skipped the queue and are still in flight.
     direct: Vec<Model>,
-    /// The progress of single emails, which is stored only while some have a row.
+    /// The progress of single emails. The database stores it only while some of them have a row in the queue.
     progress: mail_progress::Model,
     window: Window,
     /// The mailers' last report.
     pace: MailPace,
-    /// The share of the window that each root's rows use. A root with held emails uses all of it.
+    /// For each root, how many slots of the window its rows in the database take: one per released email in flight. A
+    /// root with held emails is counted as filling the window, so that its new emails cannot overtake the held emails.
     used: HashMap<Uuid, usize>,
     /// When an email was last added, released or finished.
     active_at: Option<Instant>,
@@ -85,7 +96,7 @@ impl MailQueue {
         Self { capacity, local: Arc::new(Mutex::new(local)) }
     }
 
-    /// Returns the time before which a released email counts as delayed. It also waits for its turn in a mailer.
+    /// Returns a cutoff: an email released before this time counts as delayed. Allows for the wait inside a mailer.
     pub(crate) fn delayed_before(&self, now: Time) -> Time {
         now - mail_window::timeout(self.local().window.interval).max(MAX_USUAL_WAIT)
     }
@@ -94,7 +105,10 @@ impl MailQueue {
         self.local.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the mailers' report. While the cache is down, they keep to the last rate, and emails may wait long.
+    /// Returns the pace that the mailers report through the cache.
+    ///
+    /// While the cache is down, keeps the last reported send rate. If there is such a rate, also sets `has_long_wait`
+    /// as a precaution: emails without an outcome may still be waiting for their turn in a mailer.
     async fn pace(&self, cache: &Cache) -> MailPace {
         let report = MailPace::try_read(cache).await;
         let last = &mut self.local().pace;
@@ -109,12 +123,12 @@ impl MailQueue {
         if mail.is_bulk {
             return false;
         }
-        let own = local.direct.iter().filter(|it| it.root_id == mail.root_id).count()
+        let used_by_root = local.direct.iter().filter(|sent| sent.root_id == mail.root_id).count()
             + local.used.get(&mail.root_id).unwrap_or(&0);
-        // The floods of some roots leave room for the first emails of others.
-        let reserve = if own < HANDFUL { self.capacity } else { 0 };
-        let fits =
-            own < local.window.size() && local.direct.len() < local.window.capacity + reserve;
+        // A root with few emails in flight may exceed the capacity, so that other roots' bursts cannot block it.
+        let reserve = if used_by_root < HANDFUL { self.capacity } else { 0 };
+        let fits = used_by_root < local.window.size()
+            && local.direct.len() < local.window.capacity + reserve;
         if fits {
             local.direct.push(Model { released_at: Some(now), ..mail.clone() });
         }
@@ -140,21 +154,29 @@ pub(crate) async fn add_notices(
 ) -> Result<(), DbErr> {
     let places: Vec<_> = invitations.iter().map(|it| it.organisation_id).collect();
     let roots = organisation::roots(change, &places).await?;
-    let notice = |it: &&invitation::Model| {
-        let root = roots.get(&it.organisation_id).copied().unwrap_or_default();
+    let notice = |invitation: &&invitation::Model| {
+        let root = roots.get(&invitation.organisation_id).copied().unwrap_or_default();
         let id = change.service.clock.new_id();
-        Model { id, kind, is_bulk: true, extend_at: None, ..Model::link(it, root, change.now) }
+        Model {
+            id,
+            kind,
+            is_bulk: true,
+            extend_at: None,
+            ..Model::link(invitation, root, change.now)
+        }
     };
     add(change, invitations.iter().map(notice).collect()).await
 }
 
-/// Holds an email of a locked invitation that was asked for before. If it is still held, nothing changes.
+/// Puts a previously requested email back into the queue, for a bulk resend. If the email is still held, nothing
+/// changes. The caller must have locked the invitation.
 pub(crate) async fn hold_again(change: &Change<'_>, mail: Model) -> Result<(), DbErr> {
     queued_mail::delete_released(change, vec![mail.id]).await?;
     insert(change, vec![mail]).await
 }
 
-/// Publishes the held events of a locked invitation as superseded. Call it before the event that makes them so.
+/// Publishes the held events of a locked invitation, marked as superseded so that no email is sent. Call this before
+/// publishing the event that supersedes them.
 pub(crate) async fn supersede(change: &Change<'_>, invitation: Uuid) -> Result<(), DbErr> {
     let held = Entity::delete_many()
         .filter(Column::InvitationId.eq(invitation))

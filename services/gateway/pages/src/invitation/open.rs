@@ -34,7 +34,8 @@ pub(super) async fn open(
 
 /// `GET /invitations/{token}/accept` and `/enrol`: shows the form, also if somebody else is signed in.
 ///
-/// Browsers ask for these paths when people reload the page or go back. `?way=password` leaves a directory out.
+/// Browsers request these paths when people reload the page or go back. `?way=password` asks for the password form
+/// instead of the button for the invitee's directory (identity provider).
 ///
 /// Errors: as for [`open`].
 pub(super) async fn show_form(
@@ -49,7 +50,8 @@ pub(super) async fn show_form(
     Ok(form(&link, query.text("way") == "password"))
 }
 
-/// The button for a signed-in invitee, that for their identity provider, the sign-in form, or the enrolment form.
+/// Chooses the form: the accept button for a signed-in invitee, the button for their identity provider, the sign-in
+/// form, or the enrolment form.
 fn form(link: &Link, wants_password: bool) -> Response {
     let uses_password = link.offers_password && (wants_password || link.is_proved);
     if link.is_signed_in() && !link.must_join_directory {

@@ -72,11 +72,15 @@ pub(crate) async fn create_many(
 
 async fn describe(identity: &Identity, accounts: Vec<user::Model>) -> Result<Vec<User>, DbErr> {
     let given_up = given_up_addresses::find_given_up(identity.database.read(), &accounts).await?;
-    let user = |it: user::Model| User { email_given_up: given_up.contains(&it.id), ..it.into() };
+    let user = |account: user::Model| User {
+        email_given_up: given_up.contains(&account.id),
+        ..account.into()
+    };
     Ok(accounts.into_iter().map(user).collect())
 }
 
-/// Stores only identifiers with the key, so that nothing of an erased person stays. A retry reads the accounts again.
+/// Finds or creates the accounts. Only their ids are stored with the idempotency key, so that no personal data outlives
+/// an erasure. A retry loads the accounts by those ids.
 async fn replay_or_create(
     identity: &Identity,
     key: RequestKey,
@@ -139,8 +143,8 @@ async fn find_or_create(
     let new: BTreeMap<_, _> = wanted
         .iter()
         .rev()
-        .filter(|it| !known.contains_key(it.email.as_str()))
-        .map(|it| (it.email.as_str(), it))
+        .filter(|request| !known.contains_key(request.email.as_str()))
+        .map(|request| (request.email.as_str(), request))
         .collect();
     if !new.is_empty() {
         let mut rows = Vec::with_capacity(new.len());
@@ -168,6 +172,10 @@ async fn find_or_create(
 
 /// How old the time of the newest invitation may be. It is much less than the time for which
 /// [`super::removal::unused_accounts`] leaves new invitations alone.
+///
+/// Inviting a person again updates their account's `invited_at`, so that the account is not removed as unused. If
+/// `invited_at` is more recent than this duration, the account is still safe from removal, so the write is skipped
+/// (unless the expiry email has already been requested).
 const RENEWED_AFTER: Duration = Duration::minutes(10);
 
 /// Notes the new invitation of people who have not enrolled, so that their accounts are not removed as
@@ -219,7 +227,7 @@ async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::Activ
 }
 
 fn new_password() -> Result<SecretString, Error> {
-    // On average, 2 of the 64 bytes cannot be used. The password needs 32, so in practice there are enough.
+    // About 2 of the 64 bytes are discarded when they are mapped to characters. The password needs only 32.
     let mut bytes = [0; 64];
     let filled = SystemRandom::new().fill(&mut bytes);
     let password = filled.ok().and_then(|()| password_policy::letters_and_digits(&bytes));

@@ -15,11 +15,12 @@ use crate::{
 
 /// Gives an invited user a name and a password or a passkey, and signs them in.
 ///
-/// The link is the credential. The organisation service has sealed it, and says who the invitee is. One
-/// compare-and-set changes the status from `invited` to `active`. So one link enrols one user, however often
-/// it is submitted at once.
+/// The invitation link is the credential. The organisation service issued the link's token, so that service is asked to
+/// verify the token and identify the invitee. A single compare-and-set changes the status from `invited` to `active`,
+/// so only one enrolment succeeds even if the link is submitted several times concurrently.
 ///
-/// If the organisation wants a phone number or a second factor, nothing changes before its challenge is done.
+/// If the organisation requires a phone number or a second factor, the invitee first gets a challenge to provide it.
+/// The account is not activated until the challenge is completed.
 ///
 /// The enrolled user accepts the invitation afterwards. A crash in between loses nothing, because the link
 /// then leads to sign-in.
@@ -58,11 +59,11 @@ pub(crate) async fn enrol(
     if invitee.policy.requires_phone && !invitee.policy.uses_sms(identity) {
         phone = phone.or(Some(invitee.phone.clone()).filter(|it| !it.is_empty()));
     }
-    let about = [invitee.email.as_str(), &name.display_name];
+    let personal_words = [invitee.email.as_str(), &name.display_name];
     let hash = match password {
-        Some(password) => {
-            Some(identity.hashing.hash_new(device.from, password, &about, "password").await?)
-        }
+        Some(password) => Some(
+            identity.hashing.hash_new(device.from, password, &personal_words, "password").await?,
+        ),
         None => None,
     };
 

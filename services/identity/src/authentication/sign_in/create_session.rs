@@ -29,7 +29,7 @@ use crate::{
 /// wrong.
 ///
 /// If the hash of the password was made with earlier parameters, the password is rehashed. A person who must change
-/// their password gets a link for that by email. Nobody can sign in while two addresses want the account
+/// their password gets a link for that by email. Nobody can sign in while a change of the account's address is disputed
 /// ([`crate::accounts::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of
 /// a session.
 ///
@@ -69,10 +69,10 @@ async fn sign_in(
     password: SecretString,
     user: Option<&user::Model>,
 ) -> Result<CreateSessionResponse, Error> {
-    let number = user.and_then(|user| identity.known_device(device, user.id));
+    let device_number = user.and_then(|user| identity.known_device(device, user.id));
     let account = (email.as_str(), user.map_or(0, |user| user.unlocks));
     let unlimited = &identity.unlimited_networks;
-    let attempt = Attempt::new(&identity.cache, account, device.from, number, unlimited);
+    let attempt = Attempt::new(&identity.cache, account, device.from, device_number, unlimited);
     let attempt = attempt.begin().await?;
 
     let user = user.filter(|user| user.status != user::Status::Invited);
@@ -101,7 +101,7 @@ async fn sign_in(
     let may_email = may_email_link(identity, user, device).await;
 
     let tx = identity.database.begin().await?;
-    // The account may have been suspended, or got another password, while this one was hashed.
+    // The account may have been suspended, or its password changed, while the typed password was being verified.
     let user = lock_active(&tx, user).await?;
     let tx = require_usable(identity, tx, &user, may_email).await?;
     let progress =

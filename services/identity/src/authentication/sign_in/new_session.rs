@@ -13,7 +13,7 @@ use crate::{
 
 /// Begins the session of a person who has been authenticated, and commits.
 ///
-/// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
+/// Event: `identity.account.mail.v1`, if the browser is unknown, unless the account has just been created.
 pub(crate) async fn admit(
     identity: &Identity,
     authenticated: Authenticated,

@@ -110,7 +110,7 @@ pub(crate) async fn authorise(
         has_registration: client.has_registration(),
         ..Default::default()
     };
-    // Wrong codes are counted for a person, so nobody else may try one.
+    // Wrong user codes are rate-limited per person, so only a signed-in person may try a code.
     if is_device_grant && person.is_none() {
         return Ok(AuthoriseResponse {
             next: Some(Next::SignIn(SignInNeeded { again: false })),
@@ -152,7 +152,7 @@ async fn next_step(
         Ok(found) => found,
         Err(sign_in) => return Ok(sign_in),
     };
-    // A stolen token of `usher login` must not approve a device.
+    // Only a browser session may approve a device, so that a token stolen from the CLI (`usher login`) cannot.
     if origin.device.is_some() && session.generation != session::BROWSER {
         return Err(Error::TokenInvalid);
     }
@@ -185,13 +185,13 @@ async fn next_step(
 
 /// Returns the session of the person, or the answer that they must sign in first.
 ///
-/// A session can be too old for the application (`max_age`), or the application wants a new one
-/// (`prompt=login`). Then the person signs in once more. `signed_in_since` says that they have just done so.
-/// It comes from the address bar, so it counts only for some minutes. The application learns the real time of
-/// the sign-in from the ID token.
+/// The person must sign in again if their session is older than `max_age`, or if the application sends `prompt=login`.
+/// The resumed request then has `signed_in_since`, and a session begun after that time counts as new. Anybody can edit
+/// this value in the URL, so the session must also have begun within [`FRESH_SIGN_IN_LIFETIME`]. The application learns
+/// the real time of the sign-in from the ID token.
 ///
-/// If the application expects another person, the one at this browser is asked to sign in. The application learns
-/// if it is still not the right one.
+/// If the application expects another person, the browser is sent to the sign-in page. If the wrong person signs in
+/// there, the application gets an error.
 async fn find_session(
     identity: &Identity,
     person: Option<&Caller>,
@@ -206,12 +206,13 @@ async fn find_session(
     let Some(id) = person.and_then(|person| person.session) else { return sign_in(false) };
     let found = sid::read_session(identity.database.read(), id, client.id, now).await?;
     let Some((session, earlier)) = found else { return sign_in(false) };
-    let is_new = |since: Time| session.created_at >= since.max(now - FRESH_SIGN_IN_LIFETIME);
-    let is_new = wanted.signed_in_since.is_some_and(is_new);
-    // The sessions of programs can be older than those of browsers, but the tokens of applications cannot.
+    let began_after = |since: Time| session.created_at >= since.max(now - FRESH_SIGN_IN_LIFETIME);
+    let is_new = wanted.signed_in_since.is_some_and(began_after);
+    // With `max_age`, the age counts from the person's sign-in. Otherwise it counts from the session's creation, and is
+    // limited to a browser session's lifetime, even for a program's session, which can live longer.
     let age =
         now - if wanted.max_age.is_some() { session.signed_in_at() } else { session.created_at };
-    // A directory can begin a new session here without asking the person anything.
+    // A directory can start a new session without prompting the person, so the sign-in there must be recent too.
     let has_just_signed_in = is_new
         && wanted
             .signed_in_since
@@ -229,8 +230,8 @@ async fn find_session(
 
 /// Returns true if the application expects this person, or nobody in particular.
 ///
-/// It names the person with `id_token_hint`, or with `sub` in `claims`. An ID token can be so old that its
-/// key is gone. Then any person may sign in, but not without a page.
+/// The application names the person with `id_token_hint`, or with `sub` in `claims`. If the hint cannot be verified,
+/// for example because its signing key is gone, any person may sign in, except with `prompt=none`.
 async fn is_expected(
     identity: &Identity,
     client: &Client,
@@ -245,7 +246,7 @@ async fn is_expected(
         return Ok(true);
     }
     let hint = id_token::read(identity, &wanted.id_token_hint).await?;
-    // In the source of another application, the same former subject can be somebody else's.
+    // An imported (former) subject counts only in this client's own tokens: elsewhere it may name another person.
     Ok(hint.map_or(!wanted.is_silent, |hint| {
         hint.subject == user.to_string()
             || hint.subject == subject && hint.client_id == client.effective_client_id()
@@ -279,11 +280,11 @@ async fn admit(
         Some(_) => wanted.scope.clone(),
         None => without_api(&wanted.scope),
     };
-    // A public application has no secret, so its tokens are worth more to a thief. It gets `offline_access` only from
-    // a person who has seen the page, and that scope alone brings up no page.
+    // A public application has no secret, so a thief could use its refresh token. It therefore gets `offline_access`
+    // only if the person has confirmed the consent page. If nothing else requires that page, the scope is dropped.
     let is_public = client.application.public;
     let unconfirmed_scope = if is_public { without_offline(&scope) } else { scope.clone() };
-    // Anybody can send a person the code of a device, so that always brings up the page.
+    // An attacker can send a person a device's user code, so the device grant always shows the consent page.
     if !wanted.confirmed
         && (origin.device.is_some()
             || must_agree(database, client, &session, &wanted, &unconfirmed_scope).await?)
@@ -365,14 +366,14 @@ fn record(
 
 /// Returns true if the person must agree before the application gets a code.
 ///
-/// Somebody has given most people their access. Anybody can send a link to an application that is open to all,
-/// so people without access agree before it learns who they are for the first time.
+/// A person who was granted access usually need not agree. But anybody can send a link to an application that is open
+/// to all, so a person without access must agree before the application first learns who they are.
 ///
 /// People also agree once before an application uses Usher's API with their rights. For a public application
 /// they agree each time, because another program on the device could pretend to be it (RFC 8252, 8.6). That
 /// also applies to a public application with a list of APIs, whose refresh token opens all of them.
 ///
-/// With access from an API, nobody has given them the application itself, so they agree each time, too.
+/// A person who is admitted only through access to an API was never granted the application, so they agree each time.
 async fn must_agree(
     database: &db::Connection,
     client: &Client,

@@ -71,7 +71,7 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
 /// The contents of an ID token that an application has sent back.
 pub(super) struct Hint {
     pub client_id: String,
-    /// The `sub`. A former subject names a person only together with the application.
+    /// The `sub` claim. A former subject, imported from an earlier provider, is unique only together with `client_id`.
     pub subject: String,
     /// The session in which the application signed the person in.
     pub session: Uuid,

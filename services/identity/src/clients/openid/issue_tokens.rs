@@ -50,7 +50,7 @@ pub(crate) async fn issue_tokens(
         }
         GrantType::SignIn(proof) => {
             let answer = redeem(identity, &client_id, client_secret, proof, target).await;
-            // Only an authenticated client gets this error, so its ID is no stranger's text.
+            // Only an authenticated client gets this error, so `client_id` is a real id and safe to log.
             if let Err(Error::GrantInvalid(cause)) = &answer {
                 tracing::warn!(client_id, cause = cause.as_str(), "a grant was refused");
                 identity.openid.refused_grants.count(&[("cause", cause.as_str())]);
@@ -81,7 +81,7 @@ async fn redeem(
         Proof::RefreshToken { token, .. } => identity.openid.refresh_tokens.open(token),
         Proof::DeviceCode(code) => {
             match Box::pin(device_code::poll(identity, client_id, &client_secret, code)).await? {
-                // The approval has stored a sign-in with the same identifier, whose code nobody has got.
+                // The approval stored a sign-in under the device login's id. Redeem it like an authorisation code.
                 (DeviceLoginState::Approved, id) => Some(Sealed { id, generation: 0 }),
                 (state, _) => {
                     return Ok(IssueTokensResponse {
@@ -97,19 +97,19 @@ async fn redeem(
         Some(_) => Err(GrantRefusal::WrongClient),
         None => Err(GrantRefusal::Unknown),
     };
-    let of_grant = grant.as_ref().map(|grant| GrantTerms::of(&grant.session).request());
+    let grant_request = grant.as_ref().map(|grant| GrantTerms::of(&grant.session).request());
     let client_request = GetClientRequest {
         client_id: client_id.to_owned(),
         client_secret,
         access_only: false,
-        ..of_grant.unwrap_or_default()
+        ..grant_request.unwrap_or_default()
     };
     let mut client = client::authenticate(identity, client_request).await?;
     let Grant { generation, session, user, last_used_at } = grant?;
     if let Proof::Code { redirect_url, verifier, .. } = &proof {
         pkce::require_same_request(&session, redirect_url, verifier)?;
     }
-    // The key comes first: without one, the code must stay valid.
+    // Load the signing key before the code is used up, so that the code stays valid if there is no key.
     let key = keys::signing(identity, client.algorithm()).await?;
     let id = session.id;
     let Some(user) = user else {
@@ -118,13 +118,17 @@ async fn redeem(
     if !client.admits(&session) {
         return end_grant(identity, id, GrantRefusal::AccessLost).await;
     }
-    // It must also stay valid if the target is refused, or a lookup fails.
-    let wanted = if let Proof::RefreshToken { scope, .. } = &proof { scope.as_str() } else { "" };
+    // Write the access token before the code is used up, too: the target may be refused, or a lookup may fail.
+    let requested_scope =
+        if let Proof::RefreshToken { scope, .. } = &proof { scope.as_str() } else { "" };
     let access =
-        token_contents::write(identity, &key, &mut client, &session, target, wanted).await?;
+        token_contents::write(identity, &key, &mut client, &session, target, requested_scope)
+            .await?;
     let session = match replace(identity, generation, session).await? {
         Redemption::Successor(session) => *session,
-        // Such a client refreshes for each API at once, and would take `invalid_grant` for the end of the sign-in.
+        // A client with a list of APIs refreshes the tokens for all of them concurrently, so one refresh can overtake
+        // another. The client would treat `invalid_grant` as the end of the sign-in, so answer the overtaken request
+        // with the newest refresh token instead.
         Redemption::Stale(session) if client.lists_apis() => *session,
         Redemption::Stale(_) => return Err(GrantRefusal::Overtaken.into()),
         Redemption::Invalid => return end_grant(identity, id, GrantRefusal::Reused).await,

@@ -25,7 +25,7 @@ pub(super) struct Parameters {
     pub scope: String,
     /// The listed APIs that the request names, each once.
     pub apis: Vec<Target>,
-    /// The only one of them, if access to it counts in place of access to the application.
+    /// Set if the request names exactly one API, and access to that API counts as access to the application.
     pub access_api: Option<Target>,
     /// True if the tokens are for one organisation.
     pub is_for_one: bool,
@@ -118,7 +118,7 @@ impl Parameters {
         } = request;
         let claims = ClaimsRequest::parse(&claims)
             .ok_or_else(|| refusal("invalid_request", "claims must be a JSON object"))?;
-        let accepted = acr_values.split(' ').chain(claims.acr_values());
+        let accepted_acrs = acr_values.split(' ').chain(claims.acr_values());
         let asks = |page: &str| has(&prompt, page);
         let max_age = max_age.map(|age| Duration::seconds(age.seconds.clamp(0, 1 << 32)));
         if permissions.len() > MAX_REQUESTED_PERMISSIONS {
@@ -129,7 +129,7 @@ impl Parameters {
             _ => None,
         };
         let scope = with_permissions(&select(&scope, allowed), &permissions);
-        // Such a sign-in reaches no other API, and Usher's is one.
+        // A sign-in through access to one API must not reach any other API, including Usher's own.
         let scope = if access_api.is_some() { without_api(&scope) } else { scope };
         // An application can use Usher's API only in one organisation, so it needs one for that.
         let is_for_one =
@@ -153,7 +153,7 @@ impl Parameters {
             signed_in_since: signed_in_since.as_ref().and_then(api::time),
             id_token_hint,
             is_silent: asks("none"),
-            strength: accepted.filter_map(Strength::of_acr).min().unwrap_or_default(),
+            strength: accepted_acrs.filter_map(Strength::of_acr).min().unwrap_or_default(),
         })
     }
 
@@ -164,8 +164,8 @@ impl Parameters {
 
     /// Returns this error for the application.
     ///
-    /// If it has named a person and they must see no page, all errors are the same. Otherwise any site could find
-    /// out who visits it, by naming one person after the other.
+    /// If the application names a person and uses `prompt=none`, every error becomes `login_required`. Otherwise any
+    /// site could identify its visitor by naming one person after another.
     pub(super) fn refuse(&self, error: &str, description: &str) -> Next {
         Next::Error(match self.is_silent && self.subject.is_some() {
             true => refusal("login_required", "the person must sign in"),
@@ -204,8 +204,8 @@ fn find_violation(
         (is_contradictory, invalid, "prompt=none excludes other values"),
         (is_wrong_nonce, invalid, "nonce must have at most 500 visible characters"),
     ];
-    let violation = checks.into_iter().find(|(is_wrong, ..)| *is_wrong)?;
-    Some((violation.1, violation.2))
+    let (_, error, description) = checks.into_iter().find(|(is_wrong, ..)| *is_wrong)?;
+    Some((error, description))
 }
 
 /// Returns an error for the application. The description is in ASCII, without quotation marks and backslashes

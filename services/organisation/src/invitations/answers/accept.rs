@@ -32,12 +32,12 @@ use crate::{
 /// If the organisation or one above it requires an approval, an access request is created instead. Accepting
 /// twice has the same effect as accepting once.
 ///
-/// Only the invitee can accept, signed in with the account that was invited. The offer is evaluated at this
-/// moment ([`acceptance::evaluate`]): old invitations of an inviter who has left or lost the right let nobody
-/// in. The session must have proved the second factor that the organisation wants. If that refuses password accounts,
-/// the account may have to be linked to a directory ([`needs_directory`]).
+/// Only the invitee can accept, signed in with the account that was invited. The offer is evaluated at this moment
+/// ([`acceptance::evaluate`]): old invitations of an inviter who has left or lost the right let nobody in. The session
+/// must have proved the second factor that the organisation wants. If the organisation refuses password accounts, the
+/// account may have to be linked to a directory ([`needs_directory`]).
 ///
-/// Without the link, the invited address must still be theirs ([`require_mailbox`]).
+/// A caller who does not send the link must still own the invited address ([`require_mailbox`]).
 ///
 /// Events: `organisation.invitation.settled.v1`, and those of joining.
 pub(crate) async fn accept(
@@ -55,7 +55,8 @@ pub(crate) async fn accept(
     let sign_in = sign_in_policy::at(database, offered.organisation_id).await?;
     let needs_account =
         sign_in.refuses_password_accounts() || !is_link(service, &link_token, &offered);
-    // The token's address may be out of date. Asking the identity service must come before the transaction.
+    // The address in the access token may be out of date, so the account is fetched from the identity service. This
+    // remote call must come before the transaction begins.
     let account = match needs_account && offered.state == State::Pending {
         true => Some(account_of_invitee(service, call.subject).await?),
         false => None,
@@ -64,7 +65,7 @@ pub(crate) async fn accept(
     let change = service.begin(call).await?;
     join_links::lock(&change, offered.join_link_id).await?;
     let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
-    // A refusal below rolls this back.
+    // Mark the invitation as accepted first. If a check below fails, the transaction is rolled back.
     let accepted = settlement::end(&change, id, Settlement::AcceptedBy(call.subject)).await?;
     let Some(mut found) = accepted else {
         let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
@@ -79,13 +80,14 @@ pub(crate) async fn accept(
     call.set_organisation(found.organisation_id);
     join_links::expire_if_full(&change, found.join_link_id).await?;
     require_mailbox(service, &change, &found, &link_token, account.as_ref()).await?;
-    // A demotion of the inviter happens before this transaction or after it.
+    // Lock the inviter's rights, so that the inviter cannot be demoted between the check and the commit.
     let inviter =
         membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
             .await?;
     let Acceptance { offer, needs_approval, is_first_owner } =
         evaluate(&change, &found, &inviter).await?;
-    // The use of the link has checked this too, but the invitee or their rights may have changed since.
+    // A join link must not restore a membership or role that the invitee has lost. This was checked when the link was
+    // used, but the invitee or their rights may have changed since.
     join_links::require_no_return(&change, &found, change.now).await?;
     // The invited address was checked with the invitation, but the person may have another one by now.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
@@ -135,8 +137,10 @@ async fn finish(
 
 /// Returns true if the invitee must first sign in at their directory, where password accounts are refused.
 ///
-/// Only a password from before the invitation is enough. A later one may come from a sign-up, or from the invitation
-/// of another organisation.
+/// That is the case if the account is not linked to a directory, its address's domain has a directory, and its password
+/// is known to date from the time of the invitation or later. An older password is accepted. A newer password is not,
+/// because the invitee could have bypassed the rule by signing up, or by enrolling through another organisation's
+/// invitation.
 async fn needs_directory(
     connection: &db::Connection,
     offered: &invitation::Model,

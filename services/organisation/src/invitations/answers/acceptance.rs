@@ -116,8 +116,8 @@ pub(crate) async fn build_protos(
     let open: Vec<_> = rows.iter().filter(is_open).cloned().collect();
     let roles = find_roles(connection, &rows).await?;
     let application_roles = invitation::find_application_roles(connection, &rows).await?;
-    let limit = service.mail_queue.delayed_before(now);
-    let delayed = crate::invitations::diagnosis::find_delayed(connection, &open, limit).await?;
+    let cutoff = service.mail_queue.delayed_before(now);
+    let delayed = crate::invitations::diagnosis::find_delayed(connection, &open, cutoff).await?;
     let to_proto = |row: Model| proto::Invitation {
         diagnosis: crate::invitations::diagnosis::of_state(&row, &delayed, now).into(),
         application_role_display_names: application_roles.names(
@@ -183,10 +183,10 @@ pub(crate) async fn build_protos(
                 }
             }
         }
-        let stays_orphan = |call: &Call| {
+        let stays_unauthorised = |call: &Call| {
             offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none()
         };
-        if let Some((call, rights)) = caller.filter(|(call, _)| !stays_orphan(call)) {
+        if let Some((call, rights)) = caller.filter(|(call, _)| !stays_unauthorised(call)) {
             context.add_allowed(invitation, offer, call, &rights);
             invitation.may_reissue &=
                 offer.join_link_id.is_none_or(|id| !context.join_links.has_ended(id, now));
@@ -341,7 +341,7 @@ impl AcceptanceContext {
         let until = offer.membership_expires_at;
         let grantor = call.grantor(rights, offer.invitee_id);
         let may_offer_attributes = grantor.require_to_offer_attributes(&offer.attributes()).is_ok();
-        // A change can remove the application, so only the roles count for it.
+        // An update can remove the application from the offer, so `may_update` ignores the application's roles.
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
             && may_offer_attributes
@@ -364,15 +364,15 @@ impl AcceptanceContext {
             !offer.email.is_empty() && !is_futile && (is_onboarding || may_offer);
     }
 
-    /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no
-    /// longer exists, or if the organisation can no longer use the application of named roles.
+    /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no longer exists,
+    /// or if the offer names roles in an application that the organisation can no longer use.
     fn resolve(&self, offer: &Model, chain: &[organisation::Model]) -> Option<ResolvedOffer> {
         let root = chain.last()?.id;
         let role = |key: &str| {
-            let mut named = self.roles.iter().filter(|it| {
-                let built_in = BuiltIn::of(it.id);
-                it.folded_key.eq_ignore_ascii_case(key)
-                    && built_in.is_none_or(|role| role.can_be_given(root == PLATFORM))
+            let mut named = self.roles.iter().filter(|role| {
+                let built_in = BuiltIn::of(role.id);
+                role.folded_key.eq_ignore_ascii_case(key)
+                    && built_in.is_none_or(|built_in| built_in.can_be_given(root == PLATFORM))
             });
             // A role of the root takes the place of a built-in one.
             let own = named.clone().find(|it| it.owner_id == root);
@@ -383,7 +383,8 @@ impl AcceptanceContext {
         let application = self.applications.get(&place).cloned();
         let access = match offer.application_roles.as_str() {
             "" => self.assigned_role(offer).into_iter().map(|it| it.role()).collect(),
-            // An earlier version has removed the application, and left its roles.
+            // An earlier release left the application roles in place when the application was removed from an offer.
+            // Such rows may still exist, so ignore their leftover roles.
             _ if offer.application_id.is_none() => Roles::default(),
             keys => self
                 .application_roles

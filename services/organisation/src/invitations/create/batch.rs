@@ -47,7 +47,7 @@ impl Batched for CreateCall {
             drafts.iter().map(|(index, draft)| create_calls[*index].can_share(service, draft));
         let mut can_share = join_all(can_share).await.into_iter();
         drafts.retain(|_| can_share.next() == Some(true));
-        // A single invitation may wait long for a lock, so it must not keep the other answers back.
+        // A single remaining call runs alone afterwards, so that its wait for a lock does not delay the other answers.
         if drafts.len() < 2 {
             return Ok(outcomes);
         }
@@ -65,8 +65,9 @@ impl Batched for CreateCall {
 impl CreateCall {
     /// Returns true if the invitation can be stored with others.
     ///
-    /// The hash of a random password would keep them waiting. So would a call above a limit, which must look for its
-    /// first answer. A malformed `request_id` gets its error alone, and a resource key is claimed alone.
+    /// Two kinds of call would delay the batch: one that needs a random password hashed, and one over a rate limit,
+    /// which must check whether it is a retry with a stored response. A call with a malformed `request_id` or with a
+    /// resource key also runs alone, because only `run_one` reports that error or claims the key.
     async fn can_share(&self, service: &Organisations, draft: &Draft) -> bool {
         !draft.refuses_accounts
             && self.resource_key.is_empty()
@@ -104,15 +105,16 @@ async fn read_all(
 
 /// Stores invitations in one transaction. Returns an outcome for each, or `None` if it must run alone.
 ///
-/// The keys of the requests are written last, with their answers. So a retry is either refused here, and
-/// then gets its first answer alone, or its key makes the transaction fail.
+/// The idempotency keys are inserted last, together with the responses, so a retry is not recognised up front. Usually
+/// its invitation is refused as a duplicate. Otherwise its key conflicts, and the whole transaction fails. In both
+/// cases the retry then runs alone and gets its stored response.
 async fn store_all(
     service: &Organisations,
     calls: &[&Call],
     drafts: Vec<Draft>,
     accounts: Vec<User>,
 ) -> Result<Vec<Option<Outcome>>, Error> {
-    let no_access: Vec<_> = drafts.iter().map(|it| it.gives_no_access).collect();
+    let no_access: Vec<_> = drafts.iter().map(|draft| draft.gives_no_access).collect();
     let invitations = calls.iter().zip(drafts).zip(accounts);
     let invitations = invitations.map(|((call, draft), account)| (*call, draft, account));
     let change = service.begin_shared(AuditAction::InvitationsCreate, calls.len()).await?;
@@ -121,16 +123,20 @@ async fn store_all(
     let mut outcomes = Vec::with_capacity(calls.len());
     for ((call, row), gives_no_access) in calls.iter().zip(rows).zip(no_access) {
         let key = call.request_key()?.get();
-        let row = row.map(|it| it.showing_callback());
+        let row = row.map(|row| row.showing_callback());
         let invitation =
             row.map(|row| Some(Invitation { gives_no_access, ..row.into_proto(change.now) }));
         let outcome = invitation.map(|invitation| CreateInvitationResponse { invitation });
-        answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
-        outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
+        let response = outcome.as_ref().ok();
+        answers.extend(key.zip(response).map(|(key, response)| (key, response.encode_to_vec())));
+        // A refused call with an idempotency key may be a retry. Running alone, it finds its stored response.
+        let must_run_alone = outcome.is_err() && key.is_some();
+        outcomes.push(if must_run_alone { None } else { Some(outcome) });
     }
     db::idempotency::insert_answered(&change, answers, change.now).await?;
     change.flush().await?;
-    // A commit without an answer may have succeeded, so its calls do not run again.
+    // A commit that reports an error may still have succeeded, so the calls must not run again. Returning `Err` would
+    // rerun each call alone, so return `Ok` with the error as the outcome of every call.
     if let Err(error) = change.commit_as_usher().await {
         return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());
     }

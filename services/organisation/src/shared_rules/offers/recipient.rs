@@ -17,16 +17,18 @@ use crate::{
 pub(crate) struct Recipient {
     pub subject: Uuid,
     pub organisation: Uuid,
-    /// True if the person gets no further role in an application to which they have access.
+    /// True if existing access to an application stays as it is: the offer then adds no role in that application.
     pub keeps_access: bool,
 }
 
 /// Gives an invitee what an invitation offers.
 ///
-/// A new member gets the roles for the time that the invitation states. An existing membership keeps its
-/// validity period, unless it rests on groups. The invitee gets the roles in the application that the invitation
-/// names. Without any, they get its default role if it is assigned on invitation and they have no access yet. An
-/// invitation takes no role away. Only a new member gets its attributes.
+/// A new member gets the roles for the period that the invitation states, and the invitation's attributes. An existing
+/// member keeps their attributes and roles, and normally their validity period. The exception is a membership whose
+/// roles all come from groups: if the offer adds anything, the membership ends no later than the offer does.
+///
+/// The invitee gets the application roles that the invitation names. If the invitation names none, an invitee without
+/// access gets the application's default role, provided that the application has `assign_on_invite`.
 pub(crate) async fn fulfil_invitation(
     change: &Change<'_>,
     found: &invitation::Model,
@@ -72,7 +74,8 @@ impl Recipient {
         }
         let difference = change.write(&grantor.extend(&member, &offer, change.now)?).await?;
         let before = member.holding();
-        // Only such a membership takes the offer's end.
+        // A membership whose roles all come from groups takes on the offer's expiry date. That must not leave the
+        // organisation without a permanent owner.
         if before.rests_on_groups()
             && offer.validity.expires_at.is_some()
             && !last_owner::lock_and_check_owner(change, member.row(), &before.roles, change.now)

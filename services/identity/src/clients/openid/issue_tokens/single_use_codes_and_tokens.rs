@@ -1,12 +1,14 @@
-//! An authorisation code is redeemed once. So is an application's refresh token, with these exceptions:
+//! An authorisation code can be redeemed only once. Redeeming a refresh token returns the next token, its successor. If
+//! a used refresh token is presented again, the outcome depends on when, and on whether the successor was used:
 //!
-//! | A used refresh token comes again | Its successor is unused | Its successor was used |
+//! | Presented again | The successor is unused | The successor was used |
 //! |---|---|---|
-//! | Within a minute | It gets the same successor | It is refused, but a client with a list of APIs gets the newest |
-//! | Within a day | It gets a new successor, which displaces the first | The grant ends |
+//! | Within a minute | Returns the same successor | Refused, but a client with a list of APIs gets the newest token |
+//! | Within a day | Returns a new successor, which replaces the unused token | The grant ends |
 //! | Later | The grant ends | The grant ends |
 //!
-//! A displaced token ends the grant, too: its response was not lost, so two parties hold tokens.
+//! A successor is replaced on the assumption that the response that carried it was lost. If the replaced token is
+//! presented later, that response did arrive, and two parties hold tokens. So the grant ends in that case, too.
 
 use kernel::{Duration, Sealed, Time};
 use serde::{Deserialize, Serialize};
@@ -44,10 +46,10 @@ pub(super) async fn replace(
 ) -> Result<Redemption, Error> {
     let now = identity.clock.now();
     let mut history = History::of(&session, now);
-    let is_late_retry = |it: &Rotation| {
-        it.generation == generation
+    let is_late_retry = |rotation: &Rotation| {
+        rotation.generation == generation
             && !history.is_recent(generation)
-            && now < it.first_used_at + REFRESH_RETRY_TIMEOUT
+            && now < rotation.first_used_at + REFRESH_RETRY_TIMEOUT
     };
     let rotation = if generation == session.generation {
         Rotation { generation, successor: generation + 1, first_used_at: now }
@@ -76,8 +78,8 @@ pub(super) async fn replace(
     }
     // Another call was faster.
     let current = Grant::find(identity, Some(Sealed { id: next.id, generation })).await?;
-    let current = current.filter(|it| it.user.is_some());
-    Ok(current.map_or(Redemption::Invalid, |it| answer_reuse(generation, it.session, now)))
+    let current = current.filter(|grant| grant.user.is_some());
+    Ok(current.map_or(Redemption::Invalid, |grant| answer_reuse(generation, grant.session, now)))
 }
 
 /// Answers a used code or token that gets no new successor.
