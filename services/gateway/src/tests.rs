@@ -140,7 +140,7 @@ impl Answer {
 
     #[track_caller]
     pub fn says(&self, what: &str) {
-        assert!(self.text.contains(what), "{what:?} is not in {}", self.text);
+        assert!(one_line(&self.text).contains(&one_line(what)), "{what:?} is not in {}", self.text);
     }
 
     /// Checks that the page has no form but the switch for the language.
@@ -151,8 +151,14 @@ impl Answer {
 
     #[track_caller]
     pub fn does_not_say(&self, what: &str) {
-        assert!(!self.text.contains(what), "{what:?} is in {}", self.text);
+        assert!(!one_line(&self.text).contains(&one_line(what)), "{what:?} is in {}", self.text);
     }
+}
+
+/// Joins the lines of a page, so that a test does not depend on where a template breaks them.
+fn one_line(html: &str) -> String {
+    let lines = Vec::from_iter(html.lines().map(str::trim_start));
+    lines.join("\n").replace(">\n<", "><").replace('\n', " ")
 }
 
 async fn send(router: &Router, mut request: Request<Body>) -> Answer {

@@ -44,8 +44,7 @@ mod tests {
         assert_eq!(sorted.unwrap(), "7.a pay-slips.read_all people.read");
         assert_eq!(read(&[]).unwrap(), "");
         let long = format!("people.{}", "x".repeat(58));
-        for bad in ["", "people", "people.", ".read", "a.b.c", "People.read", "a b.c", "é.a", &long]
-        {
+        for bad in ["", "people", "people.", ".read", "a..b", "read:", "a b.c", "é.a", &long] {
             assert_eq!(read(&["a.b", bad]).unwrap_err(), ["permissions[1]"], "{bad:?}");
         }
     }

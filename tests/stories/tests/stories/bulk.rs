@@ -65,7 +65,7 @@ async fn a_bulk_grant_keeps_roles_and_names_only_the_exceptions() {
         let page = console.submit(&members, &form).await;
         says(&page, "5 people:</strong> access granted.</span>");
         says(&page, "Ada Lovelace:</strong> Their organisation cannot use this application.");
-        assert_eq!(page.matches("<li><span class=\"mark ").count(), 2);
+        assert_eq!(page.matches("</span> <span><strong>").count(), 2);
     }
     let ada = scene.people(&wiki, &scene.trust, "query=ada@").await;
     assert_eq!(ada, ["ada@example.com granted admin editor"]);

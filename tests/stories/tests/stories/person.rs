@@ -135,12 +135,11 @@ impl Scene {
         let codes = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
         self.admin.patch(&format!("/api/organisations/{annex}"), &codes).await.expect(200);
         let member = format!("/organisations/{annex}/members/{ann}");
-        let page = eventually("Ann's enrolment is copied", async || {
+        eventually("Ann's enrolment is copied", async || {
             let page = visitor.open_with_cookie(&member, &admin).await;
-            (!page.contains("Two-step verification</dt><dd>Unknown")).then_some(page)
+            page.contains("<dd>Codes by SMS or email").then_some(())
         })
         .await;
-        assert!(page.contains("<dd>Codes by SMS or email"), "{page}");
 
         let policy = json!({ "sign_in_policy": { "sign_in_factor": "strong" } });
         let owner = self.platform.owner().await;

@@ -242,8 +242,8 @@ mod tests {
     #[test]
     fn every_action_has_its_sentence() {
         let kinds = "access_request application application_access directory group group_mapping invitation \
-                     invitation_import membership organisation role sender service_account template user \
-                     delivery suppression social_provider";
+                     invitation_import join_link membership organisation role sender service_account template \
+                     user delivery suppression social_provider";
         // Timers, events and commands have these actions, and no RPC does.
         let never_refused = "access_requests.remind_and_expire audit.prune directories.create directories.delete \
                              directories.update invitations.expire invitations.remind invitations.renew members.end \
