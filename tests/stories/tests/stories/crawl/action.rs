@@ -62,6 +62,7 @@ impl Action {
         let email = format!("crawl{number}@northfield.example");
         // These forms refuse the value that they show.
         let is_correction = self.path.ends_with("/name") || self.path.ends_with("/email");
+        let is_join_link = self.path.ends_with("/join-links/new");
         for field in &mut self.form.fields {
             if self.is_bulk && field.name == "all" {
                 field.value = Some("1".to_owned());
@@ -75,6 +76,8 @@ impl Action {
                 ("password", _) => password.to_owned(),
                 ("date", "until") => "2041-01-01".to_owned(),
                 (_, "email" | "emails") => email.clone(),
+                // A join link needs a domain, unless the organisation requires approval.
+                (_, "allowed_domains") if is_join_link => "northfield.example".to_owned(),
                 ("text", "organisation") if field.is_required => "Hillside School".to_owned(),
                 // A person needs one of their names, so none of these fields is marked as required.
                 (_, "given_name") => format!("crawl{number}"),
