@@ -133,7 +133,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", InvitationsCreate, _)
             if !detail(record, DetailKind::JoinLink).is_empty() =>
         {
-            "history-join-links-use"
+            "history-invited-by-link"
         }
         ("invitation", _, Some(Joined)) => "history-invitation-joined",
         ("invitation", _, Some(AddressReplaced)) => "history-invitation-misdirected",
