@@ -22,6 +22,7 @@ use std::{
 
 pub(crate) use consume::Subscription;
 
+use futures::future::BoxFuture;
 use lapin::{
     Channel, Connection, ConnectionProperties, options::ConfirmSelectOptions, tcp::OwnedTLSConfig,
     uri::AMQPUri,
@@ -187,17 +188,23 @@ impl RabbitMq {
         let _ = self.last_node.compare_exchange(link.node, next, order, order);
     }
 
-    async fn connect_to(&self, node: usize, purpose: &str) -> lapin::Result<Link> {
-        let properties =
-            ConnectionProperties::default().with_connection_name(format!("usher {purpose}").into());
-        let tls = OwnedTLSConfig { identity: None, cert_chain: self.authorities.clone() };
-        let runtime = lapin::runtime::default_runtime()?;
-        let connection =
-            Connection::connect_uri_with_config(self.nodes[node].clone(), properties, tls, runtime)
-                .await?;
-        let channel = connection.create_channel().await?;
-        channel.confirm_select(ConfirmSelectOptions::default()).await?;
-        Ok(Link { connection, channel, node, is_spent: false })
+    fn connect_to(&self, node: usize, purpose: &'static str) -> BoxFuture<'_, lapin::Result<Link>> {
+        Box::pin(async move {
+            let properties = ConnectionProperties::default()
+                .with_connection_name(format!("usher {purpose}").into());
+            let tls = OwnedTLSConfig { identity: None, cert_chain: self.authorities.clone() };
+            let runtime = lapin::runtime::default_runtime()?;
+            let connection = Connection::connect_uri_with_config(
+                self.nodes[node].clone(),
+                properties,
+                tls,
+                runtime,
+            )
+            .await?;
+            let channel = connection.create_channel().await?;
+            channel.confirm_select(ConfirmSelectOptions::default()).await?;
+            Ok(Link { connection, channel, node, is_spent: false })
+        })
     }
 }
 

@@ -8,6 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use futures::future::BoxFuture;
 use redis::{
     Arg, AsyncConnectionConfig, Client, ErrorKind, FromRedisValue, Pipeline, RedisError,
     RedisResult, ServerErrorKind, aio::MultiplexedConnection,
@@ -50,7 +51,7 @@ impl Connection {
     pub(crate) async fn query<T: FromRedisValue>(&self, commands: &Pipeline) -> RedisResult<T> {
         let used = match self.current() {
             Some(connection) => connection?,
-            None => Box::pin(self.connect()).await?,
+            None => self.connect().await?,
         };
         let answer = commands.query_async(&mut (*used).clone()).await;
         if let Err(error) = &answer
@@ -95,27 +96,29 @@ impl Connection {
         }
     }
 
-    async fn connect(&self) -> RedisResult<Arc<MultiplexedConnection>> {
-        let mut primary = match self.primary.try_lock() {
-            Ok(primary) => primary,
-            Err(_) => {
-                // During an outage, only one caller at a time waits for the server.
-                if let State::Unreachable { error, .. } = &*self.state() {
-                    return Err(error.clone());
+    fn connect(&self) -> BoxFuture<'_, RedisResult<Arc<MultiplexedConnection>>> {
+        Box::pin(async move {
+            let mut primary = match self.primary.try_lock() {
+                Ok(primary) => primary,
+                Err(_) => {
+                    // During an outage, only one caller at a time waits for the server.
+                    if let State::Unreachable { error, .. } = &*self.state() {
+                        return Err(error.clone());
+                    }
+                    self.primary.lock().await
                 }
-                self.primary.lock().await
+            };
+            if let Some(outcome) = self.current() {
+                return outcome;
             }
-        };
-        if let Some(outcome) = self.current() {
-            return outcome;
-        }
-        let outcome = primary.connect().await.map(Arc::new);
-        let now = Instant::now();
-        *self.state() = match outcome.clone() {
-            Ok(connection) => State::Open { connection, since: now },
-            Err(error) => State::Unreachable { error, retry_at: now + RECONNECT_INTERVAL },
-        };
-        outcome
+            let outcome = primary.connect().await.map(Arc::new);
+            let now = Instant::now();
+            *self.state() = match outcome.clone() {
+                Ok(connection) => State::Open { connection, since: now },
+                Err(error) => State::Unreachable { error, retry_at: now + RECONNECT_INTERVAL },
+            };
+            outcome
+        })
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

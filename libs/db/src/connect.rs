@@ -8,6 +8,7 @@ use std::{
     time::Duration,
 };
 
+use futures::future::BoxFuture;
 use kernel::{Malformed, Time};
 use sea_orm::{
     ConnectOptions, ConnectionTrait as _, DatabaseConnection, DbBackend, DbErr, Statement,
@@ -150,10 +151,10 @@ impl Database {
         let pools = match url {
             DatabaseUrl::Postgres(url) => postgres(url, service, pool, ANSWER_TIMEOUT)?,
             DatabaseUrl::Sqlite(directory) => {
-                let writer = sea_orm::Database::connect(sqlite(directory, service, &[])?).await?;
+                let writer = open_sqlite(sqlite(directory, service, &[])?).await?;
                 let mut reader = sqlite(directory, service, &[("query_only", "ON")])?;
                 reader.max_connections(pool).acquire_timeout(Duration::from_secs(5));
-                Pools::Sqlite { reader: sea_orm::Database::connect(reader).await?, writer }
+                Pools::Sqlite { reader: open_sqlite(reader).await?, writer }
             }
         };
         Ok(Self::new(pools, None, Arc::default(), Arc::default()))
@@ -168,7 +169,7 @@ impl Database {
             DatabaseUrl::Postgres(url) => postgres(url, service, 1, Duration::MAX)?,
             DatabaseUrl::Sqlite(directory) => {
                 let options = sqlite(directory, service, &[("foreign_keys", "OFF")])?;
-                let writer = sea_orm::Database::connect(options).await?;
+                let writer = open_sqlite(options).await?;
                 Pools::Sqlite { reader: writer.clone(), writer }
             }
         };
@@ -212,7 +213,7 @@ impl Database {
     /// call does not hold up the others.
     pub async fn begin_for(&self, calls: usize) -> Result<Transaction, DbErr> {
         let sql = if calls > 1 { "BEGIN; SET LOCAL lock_timeout = '100ms'" } else { "BEGIN" };
-        Ok(Transaction::new(Box::pin(self.writer.begin(sql)).await?, self.published.clone()))
+        Ok(Transaction::new(self.writer.begin(sql).await?, self.published.clone()))
     }
 
     /// Succeeds if the database answers.
@@ -279,6 +280,10 @@ impl Database {
 /// Returns the file of a service's embedded database.
 fn file(directory: &Path, service: &str) -> PathBuf {
     directory.join(format!("{service}.db"))
+}
+
+fn open_sqlite(options: ConnectOptions) -> BoxFuture<'static, Result<DatabaseConnection, DbErr>> {
+    Box::pin(sea_orm::Database::connect(options))
 }
 
 fn postgres(url: &str, service: &str, size: u32, timeout: Duration) -> Result<Pools, DbErr> {

@@ -49,38 +49,49 @@ impl Connection {
     }
 
     /// Begins a transaction. PostgreSQL does so with `sql`.
-    pub(crate) async fn begin(&self, sql: &'static str) -> Result<Self, DbErr> {
-        let target = match &self.target {
-            Target::Postgres(pool) => {
-                let mut lease = pool.acquire().await?;
-                lease.begin(sql).await.map_err(failed)?;
-                Target::PostgresTransaction(Box::new(Mutex::new(lease)))
-            }
-            Target::Sqlite(pool) => {
-                let sqlite_transaction_mode = Some(SqliteTransactionMode::Immediate);
-                let options = TransactionOptions { sqlite_transaction_mode, ..Default::default() };
-                // Begin in a separate task, which finishes even if the caller goes away. sqlx does not roll back a
-                // BEGIN that its caller has dropped (transact-rs/sqlx#4393, in 0.9.0). The next user of the
-                // connection would write into a transaction that nobody commits. Here the transaction is dropped,
-                // and so rolled back.
-                let pool = pool.clone();
-                let beginning = tokio::spawn(async move { pool.begin_with_options(options).await });
-                let begun = beginning.await.map_err(|ended| DbErr::Custom(ended.to_string()))?;
-                Target::SqliteTransaction(begun.inspect_err(|error| self.last_refusal.note(error))?)
-            }
-            _ => unreachable!("only a database begins transactions"),
-        };
-        Ok(Self::new(target, self.observer.clone(), self.last_refusal.clone()))
+    pub(crate) fn begin(&self, sql: &'static str) -> BoxFuture<'_, Result<Self, DbErr>> {
+        Box::pin(async move {
+            let target = match &self.target {
+                Target::Postgres(pool) => {
+                    let mut lease = pool.acquire().await?;
+                    lease.begin(sql).await.map_err(failed)?;
+                    Target::PostgresTransaction(Box::new(Mutex::new(lease)))
+                }
+                Target::Sqlite(pool) => {
+                    let sqlite_transaction_mode = Some(SqliteTransactionMode::Immediate);
+                    let options =
+                        TransactionOptions { sqlite_transaction_mode, ..Default::default() };
+                    // Begin in a separate task, which finishes even if the caller goes away. sqlx does not roll back a
+                    // BEGIN that its caller has dropped (transact-rs/sqlx#4393, in 0.9.0). The next user of the
+                    // connection would write into a transaction that nobody commits. Here the transaction is dropped,
+                    // and so rolled back.
+                    let pool = pool.clone();
+                    let beginning =
+                        tokio::spawn(async move { pool.begin_with_options(options).await });
+                    let begun =
+                        beginning.await.map_err(|ended| DbErr::Custom(ended.to_string()))?;
+                    Target::SqliteTransaction(
+                        begun.inspect_err(|error| self.last_refusal.note(error))?,
+                    )
+                }
+                _ => unreachable!("only a database begins transactions"),
+            };
+            Ok(Self::new(target, self.observer.clone(), self.last_refusal.clone()))
+        })
     }
 
-    pub(crate) async fn commit(self) -> Result<(), DbErr> {
-        self.flush().await?;
-        let committed = match self.target {
-            Target::PostgresTransaction(lease) => lease.into_inner().commit().await.map_err(failed),
-            Target::SqliteTransaction(tx) => tx.commit().await,
-            _ => unreachable!("only a transaction commits"),
-        };
-        committed.inspect_err(|error| self.last_refusal.note(error))
+    pub(crate) fn commit(self) -> BoxFuture<'static, Result<(), DbErr>> {
+        Box::pin(async move {
+            self.flush().await?;
+            let committed = match self.target {
+                Target::PostgresTransaction(lease) => {
+                    lease.into_inner().commit().await.map_err(failed)
+                }
+                Target::SqliteTransaction(tx) => tx.commit().await,
+                _ => unreachable!("only a transaction commits"),
+            };
+            committed.inspect_err(|error| self.last_refusal.note(error))
+        })
     }
 
     /// Returns true if the statements run in one transaction.
@@ -115,12 +126,15 @@ impl Connection {
         let Target::PostgresTransaction(_) = self.target else { return Ok(()) };
         let mut deferred = self.deferred.lock().await;
         let Some(statement) = combine(&deferred) else { return Ok(()) };
-        let run =
-            |statement| async move { self.on_postgres(|it| it.execute(query(statement))).await };
-        Box::pin(self.observe(statement, run)).await?;
+        self.send_combined(statement).await?;
         // Only now, so that a cancelled statement cannot lead to a commit without them.
         deferred.clear();
         Ok(())
+    }
+
+    fn send_combined(&self, statement: Statement) -> BoxFuture<'_, Result<(), DbErr>> {
+        let run = |statement| self.on_postgres(|connection| connection.execute(query(statement)));
+        Box::pin(async move { self.observe(statement, run).await.map(drop) })
     }
 
     fn sqlite(&self) -> Option<DatabaseExecutor<'_>> {

@@ -39,7 +39,7 @@ impl Transaction {
 
     /// Commits, and wakes the relay if there is something for it in the outbox.
     pub async fn commit(self) -> Result<(), DbErr> {
-        Box::pin(self.inner.commit()).await?;
+        self.inner.commit().await?;
         if self.wakes_relay.into_inner() {
             fault::point("after-commit");
             let events = self.events.into_inner().unwrap_or_else(PoisonError::into_inner);

@@ -148,6 +148,7 @@ pub use sso_and_scim::{
 use std::sync::Arc;
 
 use db::migration::Migration;
+use futures::future::BoxFuture;
 use service::{Gauge, HttpClient, Infra, Module};
 
 use crate::state::{Identity, NAME};
@@ -161,35 +162,40 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 ///
 /// The first start creates the platform owner. Every start creates or updates the accounts of the other
 /// services, as the settings say.
-pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
-    let database = infra.tables(&TABLES).await?;
-    let identity = Identity::open(infra, database.clone())?;
-    clients::service_accounts::seed::seed(&identity, &infra.settings.service_secrets).await?;
-    let owner = accounts::owner::create::create(&identity, &infra.settings).await?;
-    data_care::user_transfer::key::prepare(infra, &database).await?;
-    entity::directory::end_drafts_in_use(&database).await?;
-    identity.scim_requests.begin_all(database.read()).await?;
-    // Releases up to 0.3.0 kept no event log. Only a full sync finds the events that their data has missed.
-    db::full_sync::request(database.write()).await?;
-    let hashing = identity.hashing.clone();
-    Gauge::read(
-        "usher_passwords_waiting",
-        "Passwords that are being hashed or wait for it",
-        move || hashing.waiting() as f64,
-    );
-    let mut module = Module::new(NAME);
-    module.timers = timers::all(&identity);
-    module.consumers = vec![
-        consumers::consumer(identity.clone()),
-        consumers::lost_access::consumer(identity.clone()).with_catch_up(|_| true),
-        consumers::application_logout::consumer(identity.clone(), HttpClient::new(&infra.settings)),
-    ];
-    let signing = identity.clone();
-    module.own_auth = Some(Arc::new(move || signing.own_auth("").ok()));
-    module.has_ended =
-        Some(authentication::sessions::ended_token_denylist::check(database.clone()));
-    module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
-    module.public = grpc::PUBLIC;
-    module.database = Some(database);
-    Ok((module, owner))
+pub fn build(infra: &Infra) -> BoxFuture<'_, anyhow::Result<(Module, Owner)>> {
+    Box::pin(async move {
+        let database = infra.tables(&TABLES).await?;
+        let identity = Identity::open(infra, database.clone())?;
+        clients::service_accounts::seed::seed(&identity, &infra.settings.service_secrets).await?;
+        let owner = accounts::owner::create::create(&identity, &infra.settings).await?;
+        data_care::user_transfer::key::prepare(infra, &database).await?;
+        entity::directory::end_drafts_in_use(&database).await?;
+        identity.scim_requests.begin_all(database.read()).await?;
+        // Releases up to 0.3.0 kept no event log. Only a full sync finds the events that their data has missed.
+        db::full_sync::request(database.write()).await?;
+        let hashing = identity.hashing.clone();
+        Gauge::read(
+            "usher_passwords_waiting",
+            "Passwords that are being hashed or wait for it",
+            move || hashing.waiting() as f64,
+        );
+        let mut module = Module::new(NAME);
+        module.timers = timers::all(&identity);
+        module.consumers = vec![
+            consumers::consumer(identity.clone()),
+            consumers::lost_access::consumer(identity.clone()).with_catch_up(|_| true),
+            consumers::application_logout::consumer(
+                identity.clone(),
+                HttpClient::new(&infra.settings),
+            ),
+        ];
+        let signing = identity.clone();
+        module.own_auth = Some(Arc::new(move || signing.own_auth("").ok()));
+        module.has_ended =
+            Some(authentication::sessions::ended_token_denylist::check(database.clone()));
+        module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
+        module.public = grpc::PUBLIC;
+        module.database = Some(database);
+        Ok((module, owner))
+    })
 }

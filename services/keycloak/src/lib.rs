@@ -23,6 +23,7 @@ mod webhook;
 
 use std::sync::Arc;
 
+use futures::future::BoxFuture;
 use kernel::Clock;
 use secrecy::ExposeSecret as _;
 use service::{Infra, Module};
@@ -68,20 +69,22 @@ impl Service {
 /// Builds the service, and starts the first full sync.
 ///
 /// Errors: an [`ApplicationError`]. The startup checks and the readiness check report other refusals by Usher.
-pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
-    let service = Arc::new(Service::new(infra)?);
-    if let Err(error) = service.usher.check().await
-        && error.is::<ApplicationError>()
-    {
-        return Err(error);
-    }
-    // A full sync can be interrupted at any point, so it just ends with the process.
-    tokio::spawn(full_sync::run(service.clone()));
-    let (timer, check) = health::probe(service.clone());
-    Ok(Module {
-        http: Some(webhook::routes(service)),
-        timers: vec![timer],
-        ready: vec![check],
-        ..Module::new(NAME)
+pub fn build(infra: &Infra) -> BoxFuture<'_, anyhow::Result<Module>> {
+    Box::pin(async move {
+        let service = Arc::new(Service::new(infra)?);
+        if let Err(error) = service.usher.check().await
+            && error.is::<ApplicationError>()
+        {
+            return Err(error);
+        }
+        // A full sync can be interrupted at any point, so it just ends with the process.
+        tokio::spawn(full_sync::run(service.clone()));
+        let (timer, check) = health::probe(service.clone());
+        Ok(Module {
+            http: Some(webhook::routes(service)),
+            timers: vec![timer],
+            ready: vec![check],
+            ..Module::new(NAME)
+        })
     })
 }

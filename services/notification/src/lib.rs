@@ -45,6 +45,7 @@ use db::{
     Database, DbErr,
     migration::{Format0, Migration, Step, Tables},
 };
+use futures::future::BoxFuture;
 use kernel::{Clock, MailDomain, SealKey, Uuid};
 use languages::Languages;
 use service::{Gauge, Infra, MAIL_QUEUES, Module, Peers, Timer};
@@ -168,42 +169,49 @@ impl Notification {
 }
 
 /// Builds the service, ready to run.
-pub async fn build(infra: &Infra, languages: &'static Languages) -> anyhow::Result<Module> {
-    let database = infra.tables(&TABLES).await?;
-    let notification = Arc::new(Notification::new(infra, database.clone(), languages).await?);
-    let hourly = |name, work| Timer::hourly(name, notification.clone(), work);
-    let timers = vec![
-        deliveries::recover::timer(notification.clone(), infra.bus.clone()),
-        Timer::polling("notification.streaks", notification.clone(), |notification| {
-            Box::pin(deliveries::streak_retries::retry(notification))
-        }),
-        Timer::measurement("notification.streak-metrics", notification.clone(), |notification| {
-            Box::pin(deliveries::streak_retries::measure(notification))
-        }),
-        Timer::measurement("notification.queue-metrics", infra.bus.clone(), |it| {
-            Box::pin(measure_mail_queues(it))
-        }),
-        Timer::measurement("notification.dead-letter-metrics", database.clone(), |it| {
-            Box::pin(measure_dead_letters(it))
-        }),
-        Timer::measurement("notification.restore-metrics", notification.clone(), |it| {
-            Box::pin(deliveries::restore_hold::measure(it))
-        }),
-        hourly("notification.dead-letters-prune", |it| Box::pin(dead_letters::keep::prune(it))),
-        hourly("notification.deliveries-prune", |it| Box::pin(deliveries::prune::prune(it))),
-    ];
-    let keeper = notification.clone();
-    let dead_letters: DeadLetterHandler = Arc::new(move |dead| {
-        let notification = keeper.clone();
-        Box::pin(async move { dead_letters::keep::keep(&notification, dead).await })
-    });
-    Ok(Module {
-        grpc: Some(grpc::routes(notification, infra.settings.message_bytes)),
-        database: Some(database),
-        public: grpc::PUBLIC,
-        timers,
-        dead_letters: Some(dead_letters),
-        ..Module::new(NAME)
+pub fn build<'a>(
+    infra: &'a Infra,
+    languages: &'static Languages,
+) -> BoxFuture<'a, anyhow::Result<Module>> {
+    Box::pin(async move {
+        let database = infra.tables(&TABLES).await?;
+        let notification = Arc::new(Notification::new(infra, database.clone(), languages).await?);
+        let hourly = |name, work| Timer::hourly(name, notification.clone(), work);
+        let timers = vec![
+            deliveries::recover::timer(notification.clone(), infra.bus.clone()),
+            Timer::polling("notification.streaks", notification.clone(), |notification| {
+                Box::pin(deliveries::streak_retries::retry(notification))
+            }),
+            Timer::measurement(
+                "notification.streak-metrics",
+                notification.clone(),
+                |notification| Box::pin(deliveries::streak_retries::measure(notification)),
+            ),
+            Timer::measurement("notification.queue-metrics", infra.bus.clone(), |it| {
+                Box::pin(measure_mail_queues(it))
+            }),
+            Timer::measurement("notification.dead-letter-metrics", database.clone(), |it| {
+                Box::pin(measure_dead_letters(it))
+            }),
+            Timer::measurement("notification.restore-metrics", notification.clone(), |it| {
+                Box::pin(deliveries::restore_hold::measure(it))
+            }),
+            hourly("notification.dead-letters-prune", |it| Box::pin(dead_letters::keep::prune(it))),
+            hourly("notification.deliveries-prune", |it| Box::pin(deliveries::prune::prune(it))),
+        ];
+        let keeper = notification.clone();
+        let dead_letters: DeadLetterHandler = Arc::new(move |dead| {
+            let notification = keeper.clone();
+            Box::pin(async move { dead_letters::keep::keep(&notification, dead).await })
+        });
+        Ok(Module {
+            grpc: Some(grpc::routes(notification, infra.settings.message_bytes)),
+            database: Some(database),
+            public: grpc::PUBLIC,
+            timers,
+            dead_letters: Some(dead_letters),
+            ..Module::new(NAME)
+        })
     })
 }
 

@@ -164,6 +164,7 @@ use std::sync::{
 };
 
 use db::{Database, migration::Migration};
+use futures::future::BoxFuture;
 use kernel::Clock;
 use service::{Check, Infra, Module};
 
@@ -194,10 +195,12 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 }
 
 /// Builds the service.
-pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
-    let organisations = Organisations::new(infra, infra.tables(&TABLES).await?)?;
-    data_care::copies::full_sync::schedule_after_start(&organisations).await?;
-    Ok(module(infra, organisations))
+pub fn build(infra: &Infra) -> BoxFuture<'_, anyhow::Result<Module>> {
+    Box::pin(async move {
+        let organisations = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+        data_care::copies::full_sync::schedule_after_start(&organisations).await?;
+        Ok(module(infra, organisations))
+    })
 }
 
 fn module(infra: &Infra, organisations: Organisations) -> Module {

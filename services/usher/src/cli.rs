@@ -3,7 +3,7 @@
 pub(crate) mod process_options;
 pub(crate) mod settings_help;
 
-use std::{io::BufWriter, path::PathBuf};
+use std::{io::BufWriter, path::PathBuf, pin::Pin};
 
 use clap::{Parser, Subcommand, ValueEnum};
 use service::ProcessKind;
@@ -336,8 +336,12 @@ impl Cli {
         }
     }
 
-    /// Runs the command.
-    pub async fn run(self) -> anyhow::Result<()> {
+    /// Runs the command. The future is boxed, because `main` would otherwise compile all commands a second time.
+    pub fn run(self) -> Pin<Box<dyn Future<Output = anyhow::Result<()>>>> {
+        Box::pin(self.run_command())
+    }
+
+    async fn run_command(self) -> anyhow::Result<()> {
         let out = &mut std::io::stdout();
         match self.command {
             Command::Up(options) => up::up(options).await,

@@ -14,6 +14,7 @@ use api::operations::v1::{
 use axum::middleware;
 use bus::Bus;
 use db::{Database, DatabaseUrl, attempts, event_log, idempotency, inbox};
+use futures::future::BoxFuture;
 use tokio::{net::TcpListener, task::JoinSet};
 use tokio_util::sync::CancellationToken;
 use tonic::{service::Routes, transport::Server};
@@ -91,7 +92,18 @@ pub fn stop_on_signal() -> anyhow::Result<CancellationToken> {
 ///
 /// Then the process reports that it is not ready, finishes the work in progress, and closes its connections.
 /// This takes at most ten seconds, after the wait for the modules' [`Drain`].
-pub async fn run(
+pub fn run(
+    infra: Infra,
+    modules: Vec<Module>,
+    listeners: Listeners,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    // Rust compiles an `async fn` into each crate that awaits it. With the box, the servers are compiled only here,
+    // where the release profile optimises for speed.
+    Box::pin(run_modules(infra, modules, listeners, stop))
+}
+
+async fn run_modules(
     infra: Infra,
     modules: Vec<Module>,
     mut listeners: Listeners,
