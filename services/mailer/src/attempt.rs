@@ -1,4 +1,5 @@
-//! One attempt to send one email: claim the delivery, fill the template, send, record.
+//! One attempt to send one email: claim the delivery, fill the template, send the email, and record the outcome.
+//! A *delivery* is the notification service's record of an email. A *claim* keeps other workers from sending it, too.
 
 mod claim_renewal;
 
@@ -24,12 +25,12 @@ use crate::{
 };
 use claim_renewal::{hold_claim, record};
 
-/// An email that an event asks for.
+/// An email that an event requests.
 pub(crate) struct MailRequest<'a> {
-    /// The event that asks for the email. It holds no secrets.
+    /// The event that requests the email. It holds no secrets, so it can be stored with the delivery.
     pub cause: &'a Message,
     pub organisation_id: String,
-    /// From the root down to the organisation.
+    /// The ids of the organisation's ancestors and of the organisation itself, beginning with the root.
     pub organisation_path: Vec<String>,
     /// The application that the email is about; may be empty.
     pub application_id: String,
@@ -37,33 +38,33 @@ pub(crate) struct MailRequest<'a> {
     pub recipient: EmailAddress,
     /// The recipient's name; may be empty.
     pub name: String,
-    /// The address for replies. Empty means the sender's.
+    /// The address for replies. If empty, the sender's settings decide.
     pub reply_to: String,
     pub template: &'a str,
     pub locale: MailLocale,
     /// The variables of the template. Empty ones are left out.
     pub variables: Vec<(&'a str, String)>,
-    /// The variable that names roles, with its value for a template in English.
+    /// The name and the English value of the variable that lists the roles. If the template that applies is in English,
+    /// this value replaces the translated one, so that the email does not mix languages.
     pub english_roles: Option<(&'a str, String)>,
-    /// Variables that the previous release of the notification service does not know, so they are sent separately.
+    /// Variables that 0.5.0 does not know. They travel in a field that its notification service ignores.
     pub newer_variables: HashMap<String, TranslatedValue>,
     /// The expiry of the link or code in the email, if it has one.
     pub link_end: Option<Time>,
-    /// Set only for invitation emails, which are prepared in groups to share their calls. See [`crate::groups`].
+    /// The batch of invitation emails that this email shares its calls with ([`crate::groups`]). `None` for others.
     pub group: Option<Member>,
 }
 
 /// The language of an email. Empty tags mean the platform's default.
 pub(crate) struct MailLocale {
-    /// The language tag that the sender chose. Only this tag is stored with the delivery: tenants can read deliveries,
-    /// and must not learn the language of the recipient's account.
+    /// The language tag that the sender chose, if any. Only this tag is stored with the delivery, because tenants can
+    /// read deliveries, and must not learn the language of the recipient's account.
     named: String,
-    /// The tag of the language to write in.
+    /// The tag of the language to write in: the sender's choice, or else the language of the recipient's account.
     pub reader: String,
 }
 
 impl MailLocale {
-    /// Takes the named language, or else that of the recipient's account.
     pub(crate) fn new(named: &str, of_account: &str) -> Self {
         let reader = if named.is_empty() { of_account } else { named };
         Self { named: named.to_owned(), reader: reader.to_owned() }
@@ -72,7 +73,7 @@ impl MailLocale {
 
 /// The entity that an email is about, by its id.
 pub(crate) enum MailTopic {
-    /// An invitation, the number of one of its issues, and its invitee.
+    /// An invitation. `issue` says which of its links the email is about, counting from 1.
     Invitation {
         id: String,
         issue: i32,
@@ -106,17 +107,17 @@ struct Attempt {
 
 /// Time for the mail server to accept one email.
 ///
-/// RFC 5321's timeouts for the server's replies add up to half an hour, but the broker waits only that long for the
-/// event to be acknowledged. To stay below the broker's limit, handling an event may take 25 minutes:
+/// RFC 5321's timeouts add up to half an hour. That is too long, because the broker waits only half an hour for an
+/// event to be acknowledged. So handling an event is limited to 25 minutes:
 ///
-/// - 6 for waiting for a turn and for the calls before sending,
-/// - 17 for sending (this timeout), including 13 for the server to receive and confirm the email's content,
-/// - 2 for recording the attempt.
+/// - 6 minutes to wait for a turn to send, and for the calls before sending,
+/// - 17 minutes to send (this timeout), of which the server has 13 to receive and confirm the content,
+/// - 2 minutes to record the attempt.
 const SEND_TIMEOUT: Duration = Duration::from_secs(17 * 60);
 
-/// Sends an email, unless it was sent already or abandoned.
+/// Sends an email, unless it was already sent or abandoned.
 ///
-/// If another worker has the delivery, the message comes again later, because that worker may have crashed.
+/// If another worker has claimed the delivery, the event is retried later, in case that worker has crashed.
 pub(crate) async fn deliver(
     mailer: &Mailer,
     auth: Auth,
@@ -202,9 +203,8 @@ pub(crate) async fn deliver(
     attempt(mailer, auth, turn, cause, claimed).await
 }
 
-/// Returns an error if the delivery was abandoned after too many attempts or crashes.
-///
-/// The event is then dead-lettered. An operator can inspect and replay it.
+/// Returns an error if the delivery was abandoned after too many attempts or crashes. The error makes the bus
+/// dead-letter the event, so that an operator can inspect and replay it.
 fn dead_letter(delivery: &Delivery) -> Option<HandlerError> {
     let is_abandoned = delivery.state() == DeliveryState::Failed
         && ["exhausted", "crash_loop"].contains(&delivery.reason.as_str());
@@ -212,9 +212,9 @@ fn dead_letter(delivery: &Delivery) -> Option<HandlerError> {
         .then(|| HandlerError::Reject(format!("the delivery was abandoned: {}", delivery.reason)))
 }
 
-/// Makes one attempt and records its outcome.
+/// Makes one attempt, and records its outcome.
 ///
-/// If the mail server refuses the email for good, the event is done: the refusal is visible as a failed delivery.
+/// A permanent refusal by the mail server returns `Ok`: a retry would not help, and the delivery shows the failure.
 async fn attempt(
     mailer: &Mailer,
     auth: Auth,
@@ -222,11 +222,12 @@ async fn attempt(
     cause: &Message,
     mut attempt: Attempt,
 ) -> Result<(), HandlerError> {
-    // A shutdown waits until an email that was sent is recorded.
-    let in_flight = mailer.drain.work.token();
+    // A shutdown waits for this guard, so that a sent email is always recorded. A failed one need not be waited for.
+    let shutdown_guard = mailer.drain.work.token();
     let failure = send(mailer, auth.clone(), turn, &mut attempt).await.err();
-    let was_sent = failure.is_none();
-    let _in_flight = was_sent.then_some(in_flight);
+    if failure.is_some() {
+        drop(shutdown_guard);
+    }
     let Attempt { delivery, claim_id, link_end, sender, recipient, .. } = attempt;
     let retry_step = mailer.retry_steps.after_or_last(cause.attempt);
     let submission = Submission {
@@ -246,6 +247,8 @@ async fn attempt(
         Some(NextStep::Wait | NextStep::WaitForRepair) => AttemptOutcome::Delayed,
     };
     let reply = failure.as_ref().map(|failure| failure.reply.clone()).unwrap_or_default();
+    // The mail server has deferred only this email, for a full mailbox or a temporary cause (`Blame::Moment`) such as
+    // greylisting. Tell the organisation service, so that it releases the next email without waiting for this one.
     if matches!(reply.code, Some(450..=452))
         && reply.stage == Stage::Email
         && matches!(reply.blame(), Blame::Moment | Blame::MailboxFull)
@@ -271,7 +274,8 @@ async fn attempt(
     };
     let (recorded, ()) = tokio::join!(record(mailer, auth, request), noting);
     let recorded = recorded?;
-    let is_trial = next_step == Some(NextStep::WaitForRepair)
+    // If the mail server refuses all emails of this tenant, retry early, to notice soon when that has been repaired.
+    let is_repair_check = next_step == Some(NextStep::WaitForRepair)
         && refusals::suits_as_trial(retry_step, link_end, mailer.clock.now());
 
     let (delivery_id, attempts) = (delivery.id, delivery.attempts);
@@ -281,8 +285,8 @@ async fn attempt(
     };
     let is_refused = outcome == AttemptOutcome::Failed;
     match recorded {
-        // Many emails were refused in a row, so the notification service has requeued this email and will request it
-        // again. Report a deferral, so that the email leaves the send window and later emails can be tried meanwhile.
+        // When many emails are refused in a row, the fault is probably not the recipient's. The notification service
+        // has then put this email back into its queue. As above, report that the next email need not wait for it.
         Some(delivery) if is_refused && delivery.state() == DeliveryState::Queued => {
             MailPace::note_deferral(&mailer.cache, cause.id).await;
             tracing::warn!(delivery_id, kind, "the email waits, because others were refused, too");
@@ -292,22 +296,23 @@ async fn attempt(
             tracing::warn!(delivery_id, kind, "the email was refused permanently");
             Ok(())
         }
-        // The email has bounced although sending it seemed to fail: the mail server had taken it, and then broke
-        // the connection.
+        // Sending seemed to fail, but the email has bounced. So the mail server did accept it, before the connection
+        // broke.
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
-        // This event is a copy, made for an early retry. The original event still gets its scheduled retries.
+        // An event without `must_arrive` is a copy, which `delivery_resent` makes when somebody asks for a retry now.
+        // The copy gets only this attempt, because the original event still has its scheduled retries.
         _ if !cause.must_arrive => Ok(()),
         Some(delivery) if delivery.state() == DeliveryState::Failed => {
             dead_letter(&delivery).map_or(Ok(()), Err)
         }
-        Some(_) if is_trial => Err(circuit_breaker::defer(cause)),
+        Some(_) if is_repair_check => Err(circuit_breaker::defer(cause)),
         Some(_) => Err(retry(mailer, cause, kind)),
         None => Err(HandlerError::Retry(kind.to_owned())),
     }
 }
 
-/// Asks for the next attempt. Only the notification service may decide to give up, but after the last retry step a
-/// `Retry` would make the bus dead-letter the event. So from then on this returns `Defer`, with the last step's delay.
+/// Returns the error that schedules the next attempt. After the last retry step, `Retry` would dead-letter the event,
+/// but only the notification service may give up on an email. So from then on this returns `Defer` with the last delay.
 fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
     match mailer.retry_steps.after(cause.attempt) {
         Some(_) => HandlerError::Retry(why.to_owned()),
@@ -352,14 +357,11 @@ async fn send(
     };
     let answer = mailer.call(auth.clone(), request).await;
     drop(group.take());
-    let answer = match answer {
-        Ok(answer) => answer,
-        Err(status) => {
-            let words = format!("RenderMail: {:?}", status.code());
-            let kind = "the template cannot be filled";
-            return Err(Failure::without_reply(!is_temporary(&status), "template", kind, words));
-        }
-    };
+    let answer = answer.map_err(|status| {
+        let is_permanent = !is_temporary(&status);
+        let details = format!("RenderMail: {:?}", status.code());
+        Failure::without_reply(is_permanent, "template", "the template cannot be filled", details)
+    })?;
     let RenderMailResponse { subject, text, html, sender, logo, language: _ } = answer;
     let mut sender = sender.unwrap_or_default();
     if !reply_to.is_empty() {
@@ -383,13 +385,13 @@ async fn send(
     let sent = tokio::select! {
         sent = timeout(SEND_TIMEOUT, sending) => sent,
         () = hold_claim(mailer, auth, delivery, claim_id) => {
-            let kind = "the claim was lost while the email was being sent";
-            return Err(Failure::without_reply(false, "other", kind, kind.to_owned()));
+            let why = "the claim was lost while the email was being sent";
+            return Err(Failure::without_reply(false, "other", why, why.to_owned()));
         }
     };
     sent.unwrap_or_else(|_| {
-        let kind = "the mail server took longer than 17 minutes";
-        Err(Failure::without_reply(false, "timeout", kind, kind.to_owned()))
+        let why = "the mail server took longer than 17 minutes";
+        Err(Failure::without_reply(false, "timeout", why, why.to_owned()))
     })
 }
 

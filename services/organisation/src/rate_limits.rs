@@ -21,7 +21,7 @@ pub(crate) const LINK_RENEWALS: RateLimit =
     RateLimit::new("invitations:recipient", 3, RateLimit::DAY, CountLocally);
 /// Addresses that one network types into one join link. A whole class can share a network.
 pub(crate) const JOINS_PER_NETWORK: RateLimit =
-    RateLimit::new("join-links:network", 100, Duration::from_mins(10), CountLocally);
+    RateLimit::new("join-links:network", 100, Duration::from_secs(600), CountLocally);
 /// Names that one caller proposes for members.
 pub(crate) const NAME_PROPOSALS_PER_CALLER: RateLimit =
     RateLimit::new("names:caller", 100, RateLimit::DAY, CountLocally);

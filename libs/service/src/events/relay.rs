@@ -55,8 +55,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const BACKOFF_CAP: Duration = Duration::from_secs(5);
 /// The number of batches in progress at once.
 const CONCURRENT_BATCHES: usize = 8;
-/// The number of batches in progress at once on the in-process bus. There, each batch is one event, and it is in
-/// progress until its consumer has handled it. An event whose consumer is busy is deferred after a second.
+/// The number of batches in progress at once on the in-process bus. It is higher than with a broker, because each
+/// batch is a single event there, and stays in progress until its consumer has handled it.
 const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// The longest time that a claimed batch may wait for its turn, so that it is published within its lease. A
 /// broker may need up to 40 s to publish the batch: four timeouts of 10 s each, from the wait for the connection to the
@@ -77,12 +77,12 @@ impl Relay {
         relay.release_old_leases().await;
         let _renewing = AbortOnDropHandle::new(tokio::spawn(relay.clone().keep_leases()));
         // With a broker, all batches share one channel, and one batch at a time uses it.
-        let (concurrency, turns) = match relay.bus {
+        let (concurrency, publishers) = match relay.bus {
             Bus::Memory(_) => (CONCURRENT_BATCHES_IN_PROCESS, CONCURRENT_BATCHES_IN_PROCESS),
             Bus::RabbitMq(_) => (CONCURRENT_BATCHES, 1),
         };
         let permits = Arc::new(Semaphore::new(concurrency));
-        let turns = Arc::new(Semaphore::new(turns));
+        let turns = Arc::new(Semaphore::new(publishers));
         let mut batches = JoinSet::new();
         let mut next = Next::Claim;
         // `stop` also cancels the wait for a permit, which ends the loop. The consumers are stopping too, so there is
@@ -129,8 +129,8 @@ impl Relay {
 
     /// Waits until another claim may find events.
     ///
-    /// A broker takes one batch at a time, so new events gather in the outbox until the running batch is published. If
-    /// that batch hangs, the next claim waits for one poll interval at most.
+    /// A broker takes one batch at a time, so the relay first waits for the running batches, up to one poll interval
+    /// for each. New events gather in the outbox meanwhile. Then it waits for a commit, or for the next poll.
     ///
     /// `has_overlap` is true if the last claim ran while a batch was in progress. The claim may then have skipped an
     /// event that had to wait for that batch, so the relay must claim again when the batch ends.
@@ -167,7 +167,7 @@ impl Relay {
         }
     }
 
-    /// Returns the most events in one claim.
+    /// Returns the maximum number of events in one claim.
     fn window(&self) -> u64 {
         match self.bus {
             // On the in-process bus, publishing waits until the consumer has handled the event. With one event per
@@ -207,7 +207,7 @@ impl Relay {
         let finished: Vec<_> = taken.map(|(row, _)| *row).collect();
         // Record the confirmed events first: a crash before this write publishes them a second time.
         let has_more = self.write_outcome(self.finish(&finished)).await.unwrap_or(true);
-        let mut postponed = Vec::new();
+        let mut unconfirmed = Vec::new();
         let mut bus_error = None;
         for (row, answer) in answers {
             let outcome = match answer {
@@ -234,7 +234,7 @@ impl Relay {
                     "buried"
                 }
                 Err(error @ PublishError::Unavailable(_)) => {
-                    postponed.push(row.id);
+                    unconfirmed.push(row.id);
                     bus_error = bus_error.or(Some(error));
                     "unconfirmed"
                 }
@@ -243,9 +243,9 @@ impl Relay {
             self.instruments.published.add(1, &labels);
         }
         if let Some(error) = &bus_error {
-            let events = postponed.len();
+            let events = unconfirmed.len();
             tracing::warn!(service = self.service, events, %error, "events stay in the outbox");
-            self.postpone(&postponed, POLL_INTERVAL).await;
+            self.postpone(&unconfirmed, POLL_INTERVAL).await;
         }
         if bus_error.is_some() && finished.is_empty() {
             Next::WaitForBus
@@ -277,8 +277,8 @@ impl Relay {
             time: row.created_at,
             payload: row.payload.clone(),
             traceparent: traceparent.or_else(|| row.traceparent.clone()),
-            // On the in-process bus, the outbox counts the attempts of the consumers. With a broker, the
-            // consumers count them, and the outbox counts how often there was no queue.
+            // On the in-process bus, the outbox retries what a consumer refuses, so it knows the attempt. With a
+            // broker, the consumers retry by themselves, so every message from the relay is a first attempt.
             attempt: match self.bus {
                 Bus::Memory(_) => attempt_of(row),
                 Bus::RabbitMq(_) => 1,

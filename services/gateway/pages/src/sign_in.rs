@@ -43,10 +43,11 @@ pub(crate) fn routes() -> Router<Gateway> {
     Router::new().route("/sign-in", get_post(show, sign_in)).route("/sign-out", post(sign_out))
 }
 
-/// `GET /sign-in?next=`: shows the form. After it, the person goes to the page `next` of this site.
+/// `GET /sign-in?next=`: shows the form. After signing in, the person goes to `next`, a path on this site.
 ///
-/// A person who is signed in already can go on without the form, or sign in as somebody else. An application
-/// can ask for the form in any case. A person whose session needs a second factor is led to its challenge (303).
+/// A person who is already signed in can continue without the form, or sign in as somebody else. If an application
+/// demands a new sign-in, they must use the form. A person whose session still lacks a second factor is redirected to
+/// the page that asks for it (303).
 async fn show(
     State(gateway): State<Gateway>,
     _: Session,
@@ -61,7 +62,10 @@ async fn show(
     form_for(&gateway, weak, local_path(&next)).await
 }
 
-/// Shows the empty form, which leads to the page `next`. A weak session goes to its challenge instead.
+/// Shows the empty form, which leads to the page `next`.
+///
+/// A [`WeakSession`] is one that still lacks a second factor. Its owner is redirected to the page that asks for the
+/// factor, unless an application demands a new sign-in.
 pub(crate) async fn form_for(
     gateway: &Gateway,
     weak: Option<Extension<WeakSession>>,
@@ -73,6 +77,7 @@ pub(crate) async fn form_for(
     let email = suggested_address(next).unwrap_or_default();
     let (application, mut options) =
         tokio::join!(application_of(gateway, next), gateway.sign_in_options(&email));
+    // If the person is on their way to an invitation, offer social providers only if that invitation allows them.
     if !options.social_providers.is_empty()
         && Link::behind(gateway, next).await.is_some_and(|it| !it.offers_providers())
     {
@@ -87,7 +92,9 @@ pub(crate) async fn form_for(
         has_registration: application.as_ref().is_some_and(|it| it.has_registration),
         application: application.map(|it| it.name).unwrap_or_default(),
         has_passkeys: gateway.has_passkeys,
+        // Passkeys are unavailable only if the public URL has an IP address instead of a host name.
         is_at_ip_address: !gateway.has_passkeys,
+        // Whether the form is needed even for a person who is already signed in.
         is_needed: asks_again(next),
         has_mailbox: gateway.has_mailbox && next == "/",
         ..Default::default()
@@ -95,20 +102,15 @@ pub(crate) async fn form_for(
     .show(StatusCode::OK)
 }
 
-/// `POST /sign-in`: signs a person in with a password or a passkey, or leads to their second factor. An earlier
-/// session of the browser ends.
+/// `POST /sign-in`: signs a person in with a password or a passkey, or redirects them to their second factor. The new
+/// session replaces any session that the browser had.
 ///
-/// If no password is sent, an address whose domain has a directory is redirected to that directory (303). Any other
-/// address gets the password step. The button of a social provider redirects to that provider (303), unless the typed
-/// address has a directory.
+/// If the form has no password, the address decides the next step. If its domain has a directory, the person is
+/// redirected to that directory (303). Otherwise they are asked for their password. The button of a social provider is
+/// handled by [`lead_to_provider`].
 ///
-/// Errors: 422 with the form for an empty field or a wrong password; 429 or 503 with the form and the waiting
-/// time.
-/// An unknown address gets the same message as a wrong password.
-///
-/// If the person had to sign in while submitting another form, the sign-in page carries that form's fields. They are
-/// posted on to the original page (307), provided that the same person has signed in as before. That page then shows
-/// the filled-in form again.
+/// Errors show the form again: 422 for an empty field or a wrong password, and 429 or 503 with the time to wait. An
+/// unknown address gets the same message as a wrong password.
 async fn sign_in(
     State(gateway): State<Gateway>,
     visitor: Visitor,
@@ -140,7 +142,7 @@ async fn sign_in(
         errors.add("password", translate("enter-password"));
     }
     if !errors.is_empty() {
-        application_of(&gateway, next).await;
+        apply_application_branding(&gateway, next).await;
         let again = SignInForm { errors, ..read_form(&gateway, &form).await };
         return Ok(again.show(StatusCode::UNPROCESSABLE_ENTITY));
     }
@@ -148,17 +150,22 @@ async fn sign_in(
         Ok(answer) => answer,
         Err(status) => return refused(&gateway, &form, status.into()).await,
     };
-    // The device token is returned unchanged only if the same person signed in last on this device.
+    // The browser's device token names the person who last signed in with it. The identity service returns the token
+    // unchanged only if that same person has signed in now.
     let is_same_person = answer.device_token == visitor.device_token;
     let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
-    let status = match form.kept().is_empty() || !is_same_person {
-        true => StatusCode::SEE_OTHER,
-        false => StatusCode::TEMPORARY_REDIRECT,
+    // If a session ends while somebody fills in another form, the sign-in page keeps the fields of that form. A 307
+    // posts them on to the original page, which shows the filled-in form again. Another person must not see them.
+    let has_interrupted_form = !form.kept().is_empty();
+    let status = match has_interrupted_form && is_same_person {
+        true => StatusCode::TEMPORARY_REDIRECT,
+        false => StatusCode::SEE_OTHER,
     };
     let return_to = (status, [(LOCATION, next.to_owned())]).into_response();
     Ok(session.keep(&gateway, earlier, return_to).await)
 }
 
+/// Redirects to the social provider whose button was pressed (303).
 async fn lead_to_provider(
     gateway: &Gateway,
     visitor: &Visitor,
@@ -181,13 +188,13 @@ async fn lead_to_provider(
         Ok(redirect) => return Ok(redirect),
         Err(problem) => problem,
     };
-    // The page keeps the branding of the application.
-    application_of(gateway, &return_to.next).await;
+    apply_application_branding(gateway, &return_to.next).await;
     form_again(gateway, form, problem, form_messages::TO_SOCIAL_PROVIDER).await
 }
 
-/// Redirects to the directory of the typed address, or shows the password step. `None` if the submitted form already
-/// had a password field, and the caller should go on with the password sign-in.
+/// Redirects to the directory of the typed address, or shows the step that asks for the password.
+///
+/// Returns `None` if no directory takes over and the form had a password field. The caller then checks the password.
 async fn choose_way(
     gateway: &Gateway,
     visitor: &Visitor,
@@ -212,7 +219,7 @@ async fn choose_way(
             Err(problem)
                 if form.text("way") == "directory"
                     || problem.reason() == Reason::DirectoryUnavailable
-                    || is_first_step && problem.reason() != Reason::DirectoryNotFound =>
+                    || (is_first_step && problem.reason() != Reason::DirectoryNotFound) =>
             {
                 return form_again(gateway, form, problem, form_messages::TO_DIRECTORY)
                     .await
@@ -224,7 +231,7 @@ async fn choose_way(
     if !is_first_step {
         return Ok(None);
     }
-    application_of(gateway, form.text("next")).await;
+    apply_application_branding(gateway, form.text("next")).await;
     let second_step = SignInForm { wants_password: true, ..read_form(gateway, form).await };
     Ok(Some(second_step.show(StatusCode::OK)))
 }
@@ -254,18 +261,24 @@ async fn refused(
     if let Some(token) = challenge_of(&problem) {
         return lead(gateway, &token, ReturnTo::of(typed)).await;
     }
-    // The page keeps the branding of the application.
-    application_of(gateway, typed.text("next")).await;
+    apply_application_branding(gateway, typed.text("next")).await;
     problem.metadata.insert("contact".to_owned(), help_contact());
     form_again(gateway, typed, problem, form_messages::SIGN_IN).await
 }
 
-/// Returns whom a person asks for help if they cannot sign in.
+/// If `next` is an application's authorisation request, gives the page that application's branding.
+async fn apply_application_branding(gateway: &Gateway, next: &str) {
+    // The lookup sets the branding as a side effect.
+    application_of(gateway, next).await;
+}
+
+/// Returns the contact that a person should ask for help if they cannot sign in.
 pub(crate) fn help_contact() -> String {
     gateway_web::request_context::help_contact().unwrap_or_else(|| translate("sign-in-operators"))
 }
 
-/// Shows the typed form with the message that `rows` has for the problem. Returns every other problem as it is.
+/// Shows the submitted form again, with an error message. `rows` maps problems to messages. A problem that is not in
+/// `rows` is returned as the error.
 async fn form_again(
     gateway: &Gateway,
     typed: &Form,
@@ -282,10 +295,10 @@ async fn form_again(
 async fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
     let email = typed.text("email").trim();
     let next = local_path(typed.text("next"));
-    // The application's name can be trusted: cross-site forms are refused, so it comes from our own page.
+    // The application's name comes from a hidden field. It can be trusted, because forms from other sites are refused.
     let application = typed.text("application");
-    // The social providers on offer depend on the typed address, so look them up again. The form has the hidden field
-    // `social` only if it showed or hid providers. Without that field, the lookup is skipped.
+    // Which social providers are offered depends on the typed address, so look them up again. The form has the
+    // hidden field `social` only if some address could get a provider. Without it, the lookup is skipped.
     let may_have_providers = !typed.text("social").is_empty();
     let providers = match may_have_providers {
         true => gateway.find_directory(email).await.social_providers,

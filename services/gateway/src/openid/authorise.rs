@@ -35,18 +35,18 @@ use super::{
     consent::Consent, front_channel::FrontChannelRequest, organisation_choice::OrganisationChoice,
 };
 
-/// The value of `prompt` that lets the person go on with their account, or choose another one.
+/// The value of `prompt` that lets the person continue with their current account, or choose another one.
 const SELECT_ACCOUNT: &str = "select_account";
 
 #[derive(Template)]
 #[template(path = "openid/access.html")]
 struct NoAccess {
     heading: String,
-    /// The path of the request, to which the person comes back.
+    /// The path of the authorisation request, to which the person returns once they have access.
     next: String,
     invitations: Vec<Offer>,
     refusal: Refusal,
-    /// The path of the form that asks for access.
+    /// The path of the form with which the person can request access.
     ask: String,
     redirect: ClientRedirect,
 }
@@ -54,11 +54,12 @@ struct NoAccess {
 /// `GET /oauth2/authorize` and `POST`: signs a person in to an application (OpenID Connect Core, section
 /// 3.1.2).
 ///
-/// It leads back to the application with a code or an error (303, or a form with `response_mode=form_post`).
-/// Before that, it may lead to the sign-in page or to an invitation, or ask the person something.
+/// The final response takes the browser back to the application, with a code or an error. It is a redirect (303), or a
+/// form if `response_mode=form_post`. Before that, the person may have to sign in, accept an invitation, choose an
+/// organisation or give consent.
 ///
-/// Errors: those of [`FrontChannelRequest`]; a page, and never a redirect, if the application or its URL is
-/// unknown.
+/// Errors: those of [`FrontChannelRequest`]. If the application or its redirect URL is unknown, the person gets an
+/// error page, and is never redirected.
 pub(super) async fn authorise(
     State(gateway): State<Gateway>,
     visitor: Visitor,
@@ -67,7 +68,8 @@ pub(super) async fn authorise(
     language::follow_application(parameters.text("ui_locales"));
     let request = AuthoriseRequest { confirmed, ip_address: visitor.ip, ..to_request(&parameters) };
     let client_error = find_client_error(&parameters, &request);
-    // After a client error, and before the person has chosen an account, the call must not create a code.
+    // No code may be issued if the request is invalid, or if the person has yet to choose an account. In those cases
+    // the identity service is called anonymously, so that it only checks the request.
     let is_ready = client_error.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
     let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
     let answer = match gateway.open_id(caller.clone()).authorise(request).await {
@@ -93,8 +95,9 @@ pub(super) async fn authorise(
     let question = match answer.next.ok_or_else(Problem::internal)? {
         Next::Code(code) => {
             let back = reply.send(&[("code", &code)]);
-            // The `just_joined` cookie preselects the organisation that the person has just joined, for their next
-            // interactive sign-in. Delete the cookie now, unless this is only a silent renewal (`prompt=none`).
+            // The `just_joined` cookie names an organisation that the person has just joined, so that their next
+            // sign-in can choose it for them. That sign-in is now complete, so delete the cookie. A background renewal
+            // (`prompt=none`) does not count.
             let is_silent = prompts(&parameters, "none");
             return Ok(if is_silent { back } else { just_joined::forget(&gateway, back) });
         }
@@ -108,6 +111,7 @@ pub(super) async fn authorise(
         Next::ChallengeToken(token) => {
             return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
         }
+        // The person has no access to the application. Show why, and how they can get access.
         Next::Access(_) => {
             let next = parameters.to_path(PATH);
             let ask = utf8_percent_encode(&next, NON_ALPHANUMERIC);
@@ -116,7 +120,7 @@ pub(super) async fn authorise(
                 true => invitations_for(&gateway, &caller, &needed_id, &next).await,
                 false => Vec::new(),
             };
-            // Only an invitation to this application counts: others give membership, but perhaps no access to it.
+            // Only an invitation that names this application counts. Others may give a membership without access.
             let is_invited = invitations.iter().any(|it| it.application_id == needed_id);
             let refusal = Refusal::read(&gateway, &caller, &needed_id, &next).await;
             let heading = match (is_invited, refusal.is_withdrawn) {
@@ -129,7 +133,8 @@ pub(super) async fn authorise(
                 NoAccess { heading, next, invitations, refusal, ask, redirect: reply.deny() };
             match content.invitations.is_empty() && content.refusal.grantable_at.is_empty() {
                 true => page(StatusCode::FORBIDDEN, content),
-                // The forms for accepting and granting redirect to the application, which the CSP must allow.
+                // The page has a form to accept an invitation or to grant oneself access. Submitting it ends in a
+                // redirect to the application, which the Content Security Policy (CSP) must allow.
                 false => allow_redirects(page(StatusCode::FORBIDDEN, content)),
             }
         }
@@ -137,7 +142,8 @@ pub(super) async fn authorise(
             let redirect = reply.deny();
             let choice = OrganisationChoice::new(application, needed, parameters, redirect);
             if let Some(joined) = choice.find_joined(&gateway, &caller).await {
-                // The new request is checked like any other, also against the organisation's MFA policy.
+                // Choose the organisation that the person has just joined, by redirecting to a request that names it.
+                // That request goes through all checks again, including the organisation's MFA policy.
                 let chosen = Redirect::to(&choice.path_of(&joined)).into_response();
                 return Ok(just_joined::forget(&gateway, chosen));
             }
@@ -163,26 +169,29 @@ fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Opt
     (!is_number).then_some("max_age must be a number of seconds.")
 }
 
-/// Leads to the sign-in page, and from there back to the same request.
+/// Redirects to the sign-in page, which afterwards resumes this authorisation request.
 ///
-/// If the application wants a new sign-in, the current time is added to the request, and only a later sign-in counts as
-/// new. So the person is asked only once, but cannot skip the sign-in: `prompt=login` stays in the request.
+/// The application can demand a new sign-in, with `prompt=login` or `max_age`. The resumed request still has that
+/// parameter, so that the person cannot skip the sign-in. To avoid an endless loop, the current time is added to the
+/// request as [`SINCE`]. The identity service then accepts a session that began after that time.
 ///
-/// People also choose their account on the sign-in page, so `select_account` is removed from the resumed request.
+/// `again` is true if the identity service demands a new sign-in, even though the person may have a session.
 fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) -> Response {
+    // The sign-in page is also where people choose their account, so the resumed request must not ask for that again.
     let other_prompts =
         parameters.text("prompt").split(' ').filter(|prompt| *prompt != SELECT_ACCOUNT);
     let resumed = match prompts(parameters, SELECT_ACCOUNT) {
         true => &parameters.with("prompt", &Vec::from_iter(other_prompts).join(" ")),
         false => parameters,
     };
-    // With `select_account`, a signed-in person may continue with their current session, so `max_age` alone does not
-    // call for a new sign-in here (unless it is 0). If the session is too old, the identity service asks for a new
-    // sign-in when the request is resumed.
+    // With `select_account`, the page lets a signed-in person keep their session. If that is older than `max_age`,
+    // the identity service sends the person back here. With `max_age=0`, every session is too old.
     let max_age = parameters.text("max_age");
-    let can_go_on = prompts(parameters, SELECT_ACCOUNT) && user().is_some() && max_age != "0";
-    let is_timed = !max_age.is_empty() && !can_go_on;
-    let next = match again || is_timed || prompts(parameters, "login") {
+    let may_keep_session =
+        prompts(parameters, SELECT_ACCOUNT) && user().is_some() && max_age != "0";
+    let max_age_needs_sign_in = !max_age.is_empty() && !may_keep_session;
+    let needs_new_sign_in = again || max_age_needs_sign_in || prompts(parameters, "login");
+    let next = match needs_new_sign_in {
         true => resumed.with(SINCE, &now.to_string()).to_path(PATH),
         false => resumed.to_path(PATH),
     };

@@ -20,10 +20,11 @@ const JWT_BEARER: &str = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer
 
 /// The type of the tokens in a token exchange (RFC 8693, section 3).
 const ACCESS_TOKEN: &str = "urn:ietf:params:oauth:token-type:access_token";
-/// Spring gives an access token this type if it is a JWT. The identity service still accepts only access tokens.
+/// The type that Spring sends for an access token that is a JWT. It is treated like [`ACCESS_TOKEN`]: the identity
+/// service refuses any JWT that is not an access token.
 const JWT: &str = "urn:ietf:params:oauth:token-type:jwt";
 
-/// The tokens of an application (RFC 6749, section 5.1, and OpenID Connect Core, section 3.1.3.3).
+/// The body of a successful token response (RFC 6749, section 5.1, and OpenID Connect Core, section 3.1.3.3).
 #[derive(Serialize)]
 struct Tokens {
     access_token: String,
@@ -38,15 +39,16 @@ struct Tokens {
     #[serde(skip_serializing_if = "String::is_empty")]
     id_token: String,
     scope: String,
-    /// The `sid` of the ID token. Keycloak finds the session of a logout token only by this member.
+    /// The same value as `sid` in the ID token. If the client is Keycloak, it needs this field to find the session that
+    /// a later logout token refers to.
     #[serde(skip_serializing_if = "String::is_empty")]
     session_state: String,
 }
 
 /// `POST /oauth2/token` → 200: exchanges a code, a token or a service account's secret for tokens.
 ///
-/// A service account's workload can send a JWT assertion instead of the secret. Applications cannot, so the discovery
-/// document does not list `private_key_jwt`.
+/// A service account can send a JWT (`client_assertion`) instead of its secret. Applications cannot, so the discovery
+/// document does not list the authentication method `private_key_jwt`.
 ///
 /// Errors: those of [`OAuthError`].
 pub(super) async fn issue(
@@ -141,7 +143,7 @@ pub(super) async fn issue(
     Ok(([(PRAGMA, "no-cache")], Json(tokens)))
 }
 
-/// Returns the error for a device that gets no tokens, or none yet (RFC 8628, section 3.5).
+/// In the device grant, fails unless the person has approved the device (RFC 8628, section 3.5). Other grants pass.
 fn require_approved(state: DeviceLoginState) -> Result<(), OAuthError> {
     let (error, description) = match state {
         DeviceLoginState::Unspecified | DeviceLoginState::Approved => return Ok(()),

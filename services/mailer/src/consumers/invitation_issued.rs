@@ -23,7 +23,7 @@ use crate::{
     turns::Turn,
 };
 
-/// The routing keys of the events that ask for these emails.
+/// The routing keys of the events that request these emails.
 pub(crate) const KEYS: &[&str] = &[
     api::events::INVITATION_CREATED,
     api::events::INVITATION_REISSUED,
@@ -33,10 +33,10 @@ pub(crate) const KEYS: &[&str] = &[
 
 /// Sends one email to the invitee for each event. A crash never loses it, but may send it a second time.
 ///
-/// The email with a new link has one template for existing users and another for new users. No email is sent if the
-/// invitation has been reissued since the event, if it has ended in another way, or if the account was erased.
+/// The email with a new link has one template for existing users, and another for new users.
 ///
-/// Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1`, `….expired.v1`.
+/// No email is sent if it is out of date: the invitation has a newer link, its state has changed since the event, or
+/// the account was erased.
 pub(super) async fn invitation_issued(
     mailer: &Mailer,
     auth: Auth,
@@ -45,6 +45,7 @@ pub(super) async fn invitation_issued(
     only_to: Option<&str>,
 ) -> Result<(), HandlerError> {
     let InvitationEvent { invitation_id, issue, kind } = decode(message)?;
+    // Wait for other invitation emails, so that the calls below can be batched with theirs. See [`crate::groups`].
     let group = mailer.groups.join().await;
     let request = GetInvitationMailRequest {
         invitation_id: invitation_id.to_string(),
@@ -88,7 +89,8 @@ pub(super) async fn invitation_issued(
             locale,
         )
     });
-    let newer_variables = match kind {
+    // The variables that list the offered roles by kind, such as `application_roles`.
+    let offer_variables = match kind {
         MailKind::Expired => Default::default(),
         _ => role_names::of_offer(
             &invitation,
@@ -97,7 +99,8 @@ pub(super) async fn invitation_issued(
             &locale.reader,
         ),
     };
-    // Until the person enrols, their account has a name that another tenant may have typed.
+    // Until the person enrols, the account has the name that their first inviter typed. That inviter may belong to
+    // another tenant, so use the name in this invitation instead.
     let has_own_name = user.status() != UserStatus::Invited && !user.display_name.is_empty();
     let name = if has_own_name { user.display_name } else { invitation.display_name };
     let mut variables = vec![
@@ -136,15 +139,15 @@ pub(super) async fn invitation_issued(
         locale,
         variables,
         english_roles: (kind != MailKind::Expired).then_some(("roles", english_roles)),
-        newer_variables,
+        newer_variables: offer_variables,
         group: Some(group),
     };
     deliver(mailer, auth, turn, request).await
 }
 
-/// Returns true if the email became needless before its event was published.
+/// Returns true if the event is marked as superseded: its email was cancelled before the event was published.
 pub(super) fn is_superseded(message: &Message) -> bool {
-    // The field has the same number in all four events.
+    // `superseded` has the same protobuf field number in all four events, so any of them decodes as this type.
     KEYS.contains(&message.routing_key.as_str())
         && InvitationCreated::decode(message.payload.as_slice()).is_ok_and(|it| it.superseded)
 }
@@ -152,6 +155,7 @@ pub(super) fn is_superseded(message: &Message) -> bool {
 /// The contents of an event about an invitation.
 struct InvitationEvent {
     invitation_id: Uuid,
+    /// Which of the invitation's links the event is about. The first link is 1, and each resend adds one.
     issue: i32,
     kind: MailKind,
 }

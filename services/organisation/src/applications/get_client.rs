@@ -32,13 +32,16 @@ use crate::{
     foundation::call::Call,
 };
 
-/// Organisations of one user that an application receives at sign-in.
+/// Maximum number of a user's organisations that an application receives at sign-in.
 const MAX_ORGANISATIONS: usize = 1000;
 
-/// Returns an application as a client of OpenID Connect, and the access of one person to it.
+/// Returns an application's OpenID Connect settings and, if the request names a person, their access to it.
 ///
-/// Every token request waits for this call, so it usually makes only one query. Former subjects and attributes take one
-/// more query each, and inherited access takes two. Needs the scope `clients.read`.
+/// Needs the scope `clients.read`.
+///
+/// Every token request waits for this call, so it usually makes only one query. It needs two more if the person
+/// inherits access from a parent organisation. It needs one more for attributes, and one more for a *former subject*:
+/// the `sub` that an imported person had at their previous provider.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -48,26 +51,27 @@ pub(crate) async fn get_client(
     let query = parse(request)?;
     let database = service.database.read();
     let now = service.clock.now();
-    let Facts { access, mut clients, mut demands } =
+    let Facts { access, mut clients, demands: mut policies_by_user } =
         facts::read(database, slice::from_ref(&query), now).await?;
     let client = clients.remove(&query.application).ok_or_else(unknown_client)?;
     let mut answer = client.describe(&query, now);
     let Some(user) = query.user else { return Ok(answer) };
 
-    let mut demands = demands.remove(&user).unwrap_or_default();
-    let access = match access.and_then(|direct| query.complete_access(user, &direct)) {
+    let mut policies = policies_by_user.remove(&user).unwrap_or_default();
+    let access = match access.and_then(|direct| query.direct_access_if_complete(user, &direct)) {
         Some(access) => access,
         None => {
             let application = &client.application;
-            let places = select_places(database, application, user, &query, now);
+            let organisations = select_organisations(database, application, user, &query, now);
             let access =
-                effective_access::access_at(database, application, user, places, now).await?;
-            demands.add_inherited(database, &access).await?;
+                effective_access::access_at(database, application, user, organisations, now)
+                    .await?;
+            policies.add_inherited(database, &access).await?;
             access
         }
     };
-    client.add_person(&mut answer, access, &demands, query.only_at);
-    let subjects = FormerSubjects::read(database, client.subject_keys(user).into()).await?;
+    client.add_person(&mut answer, access, &policies, query.only_at);
+    let subjects = FormerSubjects::read(database, client.former_subject_keys(user).into()).await?;
     client.add_subjects(&mut answer, user, &subjects);
     named_attributes::fill(database, attribute_entries(&query, &mut answer), now).await?;
     Ok(answer)
@@ -75,7 +79,7 @@ pub(crate) async fn get_client(
 
 /// Selects the organisations at which the person's access must be loaded. The application's own organisation is
 /// selected even if the request names another, because the `roles` claim is computed from the access there.
-fn select_places(
+fn select_organisations(
     connection: &db::Connection,
     application: &application::Model,
     user: Uuid,
@@ -87,17 +91,19 @@ fn select_places(
         return organisation::Entity::find().filter(Organisation::Id.is_in([id, own]));
     }
     let is_of_user = application_access::is_of(user, application.id);
-    let mut places = applies_below::organisations(connection, is_of_user.clone(), now)
+    let mut organisations = applies_below::organisations(connection, is_of_user.clone(), now)
         .order_by_desc(Organisation::Id.eq(own));
     for term in &query.terms {
         let matches = Organisation::Id.in_subquery(organisation::WORDS.owners_with(term));
-        // `IS TRUE` makes PostgreSQL hash the matches. A join could compare each of them with each place.
-        places = places.filter(matches.is(Expr::Constant(true.into())));
+        // `IS TRUE` keeps PostgreSQL from turning the subquery into a join, so it runs the search once and hashes the
+        // result. A join could be planned as a nested loop, which is slow with thousands of organisations.
+        organisations = organisations.filter(matches.is(Expr::Constant(true.into())));
     }
-    effective_access::direct_first(places, is_of_user, now).limit(MAX_ORGANISATIONS as u64 + 1)
+    effective_access::direct_first(organisations, is_of_user, now)
+        .limit(MAX_ORGANISATIONS as u64 + 1)
 }
 
-/// Returns many clients, usually with one query. Needs the scope `clients.read`.
+/// Answers many `GetClient` requests, usually with one query. Needs the scope `clients.read`.
 pub(crate) async fn get_clients(
     service: &Organisations,
     call: &Call,
@@ -113,30 +119,33 @@ pub(crate) async fn get_clients(
     Ok(BatchGetClientsResponse { responses: responses.collect() })
 }
 
-/// Answers requests in their order. An unknown client, a search and a person who inherits access get `None`.
+/// Answers the queries in their order. The identity service repeats each unanswered one as a single `GetClient` call.
 ///
-/// Returns an empty list if the response could be too large, because the people have too many roles or too many access
-/// entries with attributes. The caller falls back to `GetClient` for every request that gets no answer.
+/// The answer is `None` if the client is unknown, if the query is a search, or if the person inherits access.
+///
+/// The whole list is empty if the response could be too large. That happens if the people have too many roles, or too
+/// many access entries with attributes.
 async fn answer_all(
     database: &db::Connection,
     queries: &[ClientQuery],
     now: Time,
 ) -> Result<Vec<Option<GetClientResponse>>, DbErr> {
-    let Facts { access, clients, demands } = facts::read(database, queries, now).await?;
+    let Facts { access, clients, demands: policies_by_user } =
+        facts::read(database, queries, now).await?;
     let Some(access) = access else { return Ok(Vec::new()) };
-    let keys = queries
-        .iter()
-        .filter_map(|query| Some(clients.get(&query.application)?.subject_keys(query.user?)));
+    let keys = queries.iter().filter_map(|query| {
+        Some(clients.get(&query.application)?.former_subject_keys(query.user?))
+    });
     let keys = Vec::from_iter(keys.flatten());
     let subjects = FormerSubjects::read(database, keys).await?;
     let respond = |query: &ClientQuery| {
         let client = clients.get(&query.application)?;
         let mut answer = client.describe(query, now);
         if let Some(user) = query.user {
-            let access = query.complete_access(user, &access)?;
-            let none = Demands::default();
-            let demands = demands.get(&user).unwrap_or(&none);
-            client.add_person(&mut answer, access, demands, query.only_at);
+            let access = query.direct_access_if_complete(user, &access)?;
+            let no_policies = Demands::default();
+            let policies = policies_by_user.get(&user).unwrap_or(&no_policies);
+            client.add_person(&mut answer, access, policies, query.only_at);
             client.add_subjects(&mut answer, user, &subjects);
         }
         Some(answer)
@@ -155,7 +164,7 @@ async fn answer_all(
     Ok(answers)
 }
 
-/// Returns the entries of an answer that get attributes.
+/// Returns the access entries of an answer to which attributes must be added.
 fn attribute_entries<'a>(
     query: &ClientQuery,
     answer: &'a mut GetClientResponse,
@@ -166,7 +175,7 @@ fn attribute_entries<'a>(
     named_attributes::entries(user, &application.attribute_keys, &mut answer.access)
 }
 
-/// Returns the error for an unknown client. Anybody can send one to the sign-in page, so it is not audited.
+/// Returns the error for an unknown client. It is not audited, because anybody can put any client id in a sign-in URL.
 fn unknown_client() -> Error {
     Error::Unaudited(Box::new(Error::ApplicationNotFound.into()))
 }
@@ -175,16 +184,22 @@ struct ClientQuery {
     application: Uuid,
     secret: String,
     user: Option<Uuid>,
-    /// The only organisation whose access is returned.
+    /// If set, only the person's access at this organisation is returned.
     only_at: Option<Uuid>,
     access_only: bool,
-    /// The search among the organisations.
+    /// Search terms. If there are any, only the access at matching organisations is returned.
     terms: Vec<SearchTerm>,
 }
 
 impl ClientQuery {
-    /// Returns a person's direct access, unless they also inherit some, or the request is a search.
-    fn complete_access(&self, user: Uuid, direct: &DirectAccess) -> Option<Vec<ClientAccess>> {
+    /// Returns the access that was granted to a person directly, if that is the whole answer.
+    ///
+    /// Returns `None` if more queries are needed: the person also inherits access, or the request is a search.
+    fn direct_access_if_complete(
+        &self,
+        user: Uuid,
+        direct: &DirectAccess,
+    ) -> Option<Vec<ClientAccess>> {
         let pair = (user, self.application);
         let is_complete = !direct.incomplete.contains(&pair) && self.terms.is_empty();
         is_complete.then(|| direct.by_pair.get(&pair).cloned().unwrap_or_default())
@@ -201,7 +216,8 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     // `client_id` and `organisation_id` come from the sign-in URL, so a malformed id is treated as an unknown id.
     let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
-    let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
+    let id_of_no_organisation = Uuid::max();
+    let only_at = only_at.map(|id| parse_id(&id).unwrap_or(id_of_no_organisation));
     let terms = search_terms(&query);
     Ok(ClientQuery { application, secret: client_secret, user, only_at, access_only, terms })
 }
@@ -210,17 +226,18 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
 #[derive(Default)]
 struct Client {
     application: application::Model,
-    /// Only its key and `given_below` are read.
+    /// Only the fields `key` and `given_below` are loaded.
     default_role: Option<role::Model>,
     root_id: String,
-    /// The `subject_source` of the application that JWT access tokens are for, if that is named.
+    /// An application can get its JWT access tokens for a second application, its API (`api_application_id`). This is
+    /// that API's `subject_source`: the name of the import whose former subjects it uses as `sub`. May be empty.
     api_source: String,
-    /// The `chosen_client_id` of the application that JWT access tokens are for. May be empty.
+    /// The client id that was chosen for that API (`chosen_client_id`). May be empty.
     api_client_id: String,
 }
 
 impl Client {
-    /// Returns the answer without a person.
+    /// Returns the part of the answer that does not depend on a person.
     fn describe(&self, query: &ClientQuery, now: Time) -> GetClientResponse {
         let default_role = self.default_role.as_ref().map(|role| role.key.clone());
         let whole = self.application.clone().into_proto(default_role.unwrap_or_default(), now);
@@ -233,12 +250,12 @@ impl Client {
         }
     }
 
-    /// Returns the former subjects that [`Self::add_subjects`] needs.
-    fn subject_keys(&self, user: Uuid) -> [(Uuid, &str); 2] {
+    /// Returns the keys for looking up a person's former subjects: one for the application, and one for its API.
+    fn former_subject_keys(&self, user: Uuid) -> [(Uuid, &str); 2] {
         [(user, &self.application.subject_source), (user, &self.api_source)]
     }
 
-    /// Adds a person's former subjects, also if they have no access: an open application signs them in.
+    /// Adds a person's former subjects. A person without access needs them too, to sign in to an open application.
     fn add_subjects(&self, answer: &mut GetClientResponse, user: Uuid, subjects: &FormerSubjects) {
         let source = &self.application.subject_source;
         answer.former_subject = subjects.get(user, source).unwrap_or_default();
@@ -247,23 +264,24 @@ impl Client {
 
     /// Adds a person's access, roles and sign-in policy to the answer.
     ///
-    /// If the person has access at the application's own organisation, `access` must include that entry even when
-    /// `only_at` names another organisation, because the application-wide roles are computed from the entry.
+    /// `access` must include the person's access at the application's own organisation, if they have any. That holds
+    /// even if `only_at` names another organisation, because the application-wide roles are computed from that entry.
     fn add_person(
         &self,
         answer: &mut GetClientResponse,
         mut access: Vec<ClientAccess>,
-        demands: &Demands,
+        policies: &Demands,
         only_at: Option<Uuid>,
     ) {
         let application = &self.application;
-        // Compute the application-wide roles before filtering by `only_at`, which anybody can set in a request.
+        // Compute the application-wide roles before filtering by `only_at`. Anybody can set `only_at` in the sign-in
+        // URL, so it must not change those roles.
         let flat_roles = flat_roles(application, &access, self.default_role.as_ref());
         if let Some(id) = only_at.map(|id| id.to_string()) {
             access.retain(|it| it.organisation_id == id);
         }
-        effective_access::add_factors(&mut access, demands);
-        let policy = demands.policy_for(application, &access, only_at.is_some());
+        effective_access::add_factors(&mut access, policies);
+        let policy = policies.policy_for(application, &access, only_at.is_some());
         answer.sign_in_policy = Some(policy.into());
         if application.is_organisation_needed && !access.is_empty() {
             answer.application_wide_roles.clone_from(&flat_roles);

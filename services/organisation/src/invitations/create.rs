@@ -17,16 +17,19 @@ use crate::{
     shared_rules::offers::invitation_rate_limits::ExceededLimit,
 };
 
-/// Invites an address into an organisation.
+/// Invites an email address into an organisation.
 ///
-/// Needs `invitations.create` there and every permission of the roles offered. A service account may offer
-/// only invitable roles. The domain and account policies of the organisation and of those above it apply.
+/// The caller needs `invitations.create` at the organisation, and every permission of the offered roles. A service
+/// account may offer only invitable roles. The organisation's invitation policy, with all that it inherits, can refuse
+/// some email domains. It can also refuse people who already have an account.
 ///
-/// If the invitee has no account, one is created now with status `invited`. An address can have one pending
-/// invitation in an organisation. Nobody is invited to something that they already have. Event:
-/// `organisation.invitation.created.v1`. The mailer receives it and sends the email.
+/// If the invitee has no account, one is created now with status `invited`. An address can have only one pending
+/// invitation in an organisation. The call is refused if the invitee already has everything that is offered.
 ///
-/// [`run_one`] has the steps. Concurrent calls take the same steps as a [`batch`], in one transaction.
+/// Publishes `organisation.invitation.created.v1`. The mailer receives this event and sends the email.
+///
+/// Read [`run_one`] for the steps. Concurrent calls are combined into a [`batch`], which takes the same steps in one
+/// transaction.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Arc<Call>,
@@ -38,6 +41,7 @@ pub(crate) async fn create(
 /// Creates one invitation in its own transaction.
 async fn run_one(service: &Organisations, request: &CreateCall) -> Outcome {
     let call = &request.call;
+    // Parse the invitation, and check that the caller may make this offer.
     let draft = request.read(service, &mut Destinations::default()).await?;
     let mut fields = Fields::default();
     let key = resource_keys::read(&mut fields, &request.resource_key);
@@ -47,7 +51,8 @@ async fn run_one(service: &Organisations, request: &CreateCall) -> Outcome {
     if key.is_some() {
         resource_keys::require_operator(service.database.read(), call, service.clock.now()).await?;
     }
-    service.require_within_limits(call, request.count(service, &draft).await).await?;
+    let exceeded_rate_limit = request.count(service, &draft).await;
+    service.require_within_limits(call, exceeded_rate_limit).await?;
     let account = draft.create_account(service).await?;
 
     let change = service.begin(call).await?;
@@ -68,9 +73,10 @@ pub(crate) struct CreateCall {
     call: Arc<Call>,
     invitation: Arc<Invitation>,
     life: Option<prost_types::Duration>,
+    /// A name that `usher apply` gives the invitation, to find it again in a later run. Empty for other callers.
     resource_key: String,
-    /// The rate limit that this call exceeds, if any. Cached, so that a call that falls back from its batch to running
-    /// alone is not counted twice.
+    /// The rate limit that this call exceeds, if any. A call whose batch fails runs again on its own. The result is
+    /// kept here, so that the second run is not counted against the limits again.
     exceeded: Arc<OnceCell<Option<ExceededLimit>>>,
 }
 
@@ -78,8 +84,8 @@ impl CreateCall {
     fn new(call: Arc<Call>, request: CreateInvitationRequest) -> Self {
         let CreateInvitationRequest { invitation, life, request_id: _, resource_key } = request;
         let mut invitation = invitation.unwrap_or_default();
-        // Only `usher apply` sets a resource key, which it uses to find the invitation again. The file being applied
-        // describes the whole offer, so the organisation's default application must not be added.
+        // A request with a resource key comes from `usher apply`. The applied file describes the whole offer, so the
+        // organisation's default application must not be added.
         invitation.skip_default_application |= !resource_key.is_empty();
         Self {
             call,
@@ -92,37 +98,38 @@ impl CreateCall {
 
     /// Parses and authorises the invitation.
     ///
-    /// If the caller is an application with the scope `api.manage` and the request names no application, the invitation
-    /// is for the calling application, provided that the signed-in person may offer access to it.
+    /// An application with the scope `api.manage` can invite on behalf of the signed-in person. If its request names no
+    /// application, the calling application is added to the offer. If that offer is refused, the request is checked
+    /// again as it was sent.
     async fn read(
         &self,
         service: &Organisations,
         destinations: &mut Destinations,
     ) -> Result<Draft, Error> {
-        const PLACE: &str = "invitation.";
+        const PREFIX: &str = "invitation.";
         let Self { call, invitation, life, .. } = self;
-        let mut refusal = None;
-        if let Some(own) = call.managing_application()
+        let mut first_error = None;
+        if let Some(calling_application) = call.managing_application()
             && invitation.application_id.is_empty()
         {
-            let for_itself =
-                Box::new(Invitation { application_id: own.to_string(), ..(**invitation).clone() });
-            match Draft::read(service, call, destinations, &for_itself, *life, PLACE).await {
-                Err(error @ (Error::Denied(_) | Error::Invalid(_))) => refusal = Some(error),
+            let application_id = calling_application.to_string();
+            let for_itself = Box::new(Invitation { application_id, ..(**invitation).clone() });
+            match Draft::read(service, call, destinations, &for_itself, *life, PREFIX).await {
+                Err(error @ (Error::Denied(_) | Error::Invalid(_))) => first_error = Some(error),
                 outcome => return outcome,
             }
         }
-        match Draft::read_with_default(service, call, destinations, invitation, *life, PLACE).await
+        match Draft::read_with_default(service, call, destinations, invitation, *life, PREFIX).await
         {
-            // The second attempt did not name the calling application, so it may have failed only because the request
-            // has roles of that application. Prefer the first attempt's error, which says why the application could not
-            // be offered.
-            Err(error @ Error::Invalid(_)) => Err(refusal.unwrap_or(error)),
+            // If the offer with the calling application was refused above, that error is the more helpful one. The
+            // request may name roles of that application, and `error` would only say that those roles are unknown.
+            Err(error @ Error::Invalid(_)) => Err(first_error.unwrap_or(error)),
             outcome => outcome,
         }
     }
 
-    /// Counts the invitation against the rate limits, once.
+    /// Counts the invitation against the rate limits, and returns the limit that it exceeds, if any. A second call
+    /// returns the same result without counting again.
     async fn count(&self, service: &Organisations, draft: &Draft) -> Option<ExceededLimit> {
         let inviter = self.call.subject;
         let count =

@@ -35,27 +35,26 @@ use crate::{
     shared_rules::offers,
 };
 
-/// An invitation that was checked and may be created.
-///
-/// Two steps remain: create the invitee's account, and store the invitation.
+/// An invitation that has passed the checks. The next steps are to create the invitee's account, and to store it.
 pub(crate) struct Draft {
     pub organisation: Uuid,
     pub root: Uuid,
-    /// True for a row of an import.
+    /// True if the invitation is part of a bulk import.
     pub is_bulk: bool,
     pub email: EmailAddress,
     display_name: String,
     pub offer: Offer,
     pub roles: Roles,
-    /// The roles in the application that the offer names.
+    /// The offered roles in the application.
     pub application_roles: Roles,
-    /// True if the application is the organisation's default, which the request has not named.
+    /// True if the request named no application, and the organisation's default application was added.
     pub has_default_application: bool,
-    /// True if the offer names an application, but does not let the invitee in.
+    /// True if the offer names an application, but accepting it would not let the invitee sign in to that application.
+    /// This happens if the invitee gets no role in the application, and the application is not open.
     pub gives_no_access: bool,
     /// True if the organisation refuses invitees who already have an account.
     pub refuses_accounts: bool,
-    /// True if the caller may learn which member has the address.
+    /// True if the caller may read the members. Only then does the error "already a member" name the member.
     pub may_read_members: bool,
     pub life: Duration,
     pub join_link: Option<Uuid>,
@@ -64,35 +63,36 @@ pub(crate) struct Draft {
     inviter: (Uuid, GrantorKind),
 }
 
-/// The parsed fields of an invitation. A field that is wrong is `None`, with a violation in `fields`.
+/// The parsed fields of an invitation. An invalid field is `None`, and `fields` has its error (a "violation").
 struct ParsedInvitation {
     fields: Fields,
     organisation: Option<Uuid>,
     email: Option<EmailAddress>,
     display_name: Option<String>,
     offer: Offer,
-    /// `None` if the request names no time, or a wrong one.
+    /// The lifetime of the link. `None` if the request has none, or an invalid one.
     life: Option<Duration>,
 }
 
-/// Identifies an offer by its organisation role keys, its application and its application role keys.
+/// The cache key of an offer: its roles at the organisation, its application, and its roles in that application.
 type OfferKey = (Vec<RoleKey>, Option<Uuid>, Vec<RoleKey>);
 
-/// The caller's rights at an organisation, and its invitation policy.
+/// An organisation that people are invited into: the caller's rights there, and the organisation's invitation policy.
 struct Destination {
     rights: Rights,
     policy: InvitationPolicy,
-    /// The policy's default application, if the organisation can use it and it has `assign_on_invite`.
+    /// The policy's default application, if the organisation can use it and it grants a default role to invitees.
     default_application: Option<Uuid>,
-    /// A cache of the valid offers that were resolved for this organisation. Resolving adds a key from the offer's
-    /// `roles` to its `application_roles` if only the application has that role. Each value therefore includes the
-    /// resulting application role keys, so that a cache hit can update the offer in the same way.
+    /// Caches the results of `Offer::resolve`, which looks up an offer's roles and application in the database.
+    ///
+    /// `resolve` can also change the offer's `application_roles`. So each value includes that list as it was after the
+    /// change, and a cache hit copies the list into the offer.
     offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
-    /// The email domains that the policy has allowed.
+    /// The email domains that have already passed the policy's check.
     domains: HashSet<String>,
 }
 
-/// The organisations that one caller, or one batch of an import, invites people into. Each is loaded once.
+/// A cache of [`Destination`]s by organisation id, for the invitations of one caller.
 #[derive(Default)]
 pub(crate) struct Destinations(HashMap<Uuid, Destination>);
 
@@ -113,7 +113,9 @@ impl Destinations {
                 let (held, chain) =
                     membership::rights_and_chain(database, call.subject, organisation, now).await?;
                 let rights = match call.is_operator() {
+                    // Usher itself and the provisioning account have rights without a membership.
                     true => call.rights(database, organisation, now).await?,
+                    // An application that acts for a person can use only some of the rights that the person holds.
                     false => call.usable(database, held, organisation).await?,
                 };
                 let policy = organisation::invitation_policy_of(chain);
@@ -121,11 +123,11 @@ impl Destinations {
                     Some(id) => application::find_usable(database, id, organisation).await?,
                     None => None,
                 };
-                let default = default.filter(|usable| usable.application.assign_on_invite);
+                let default = default.filter(|found| found.application.assign_on_invite);
                 Ok(new.insert(Destination {
                     rights,
                     policy,
-                    default_application: default.map(|usable| usable.application.id),
+                    default_application: default.map(|found| found.application.id),
                     offers: HashMap::new(),
                     domains: HashSet::new(),
                 }))
@@ -135,30 +137,29 @@ impl Destinations {
 }
 
 impl Draft {
-    /// Parses and checks an invitation and the time for which its link works.
+    /// Parses an invitation, and checks that the caller may make its offer. `life` is the lifetime of the link.
     ///
-    /// The caller needs `invitations.create`, and cannot offer more permissions than they have, or offer them for
-    /// longer (the grant ceiling). A service account may offer only roles that are marked as invitable. If the request
-    /// names no role, these rules apply to the default role that the invitee would get.
+    /// The caller needs `invitations.create`. They cannot offer more permissions than they have, or for longer (the
+    /// grant ceiling). A service account may offer only roles that are marked as invitable. If the request names no
+    /// role, the invitee gets a default role, and the same rules apply to that role.
     ///
-    /// A caller who may invite gets all field violations in one error. `place` is the prefix of the field names in
-    /// those violations, such as `invitation.`.
+    /// All invalid fields are reported in one error. Their names begin with `prefix`, such as `invitation.`.
     pub(crate) async fn read(
         service: &Organisations,
         call: &Call,
         destinations: &mut Destinations,
         invitation: &Invitation,
         life: Option<prost_types::Duration>,
-        place: &str,
+        prefix: &str,
     ) -> Result<Self, Error> {
         let ParsedInvitation { mut fields, organisation, email, display_name, mut offer, life } =
-            parse_invitation(service, invitation, life, place);
+            parse_invitation(service, invitation, life, prefix);
         let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
         let Destination { rights, policy, offers, domains, .. } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
         call.require_no_other_application(offer.application)?;
-        offer.require(policy.required_fields(), &mut fields, place);
+        offer.require(policy.required_fields(), &mut fields, prefix);
         let offer_key = (offer.roles.clone(), offer.application, offer.application_roles.clone());
         let resolved = match offers.get(&offer_key) {
             Some((known, application_roles)) => {
@@ -166,16 +167,16 @@ impl Draft {
                 known.clone()
             }
             None => {
-                offer.resolve(service.database.read(), organisation, &mut fields, place).await?
+                offer.resolve(service.database.read(), organisation, &mut fields, prefix).await?
             }
         };
-        platform_callback::check(&mut offer, &resolved, rights, &mut fields, place);
+        platform_callback::check(&mut offer, &resolved, rights, &mut fields, prefix);
         let life = life.or(policy.life()).unwrap_or(service.link_lifetime);
-        let (Some(email), Some(display_name), true) =
-            (email, display_name, fields.violations().is_empty())
-        else {
+        let Some(email) = email else { return Err(Error::Invalid(fields)) };
+        let Some(display_name) = display_name else { return Err(Error::Invalid(fields)) };
+        if !fields.violations().is_empty() {
             return Err(Error::Invalid(fields));
-        };
+        }
         offers
             .entry(offer_key)
             .or_insert_with(|| (resolved.clone(), offer.application_roles.clone()));
@@ -210,18 +211,18 @@ impl Draft {
         })
     }
 
-    /// Reads a new invitation as [`Self::read`] does. If it names no application, it gets the organisation's default.
+    /// Like [`Self::read`], but adds the organisation's default application if the invitation names no application.
     ///
-    /// The default never causes a refusal: if the caller cannot offer it, it is left out.
+    /// If the caller may not offer the default application, the invitation goes ahead without it.
     pub(crate) async fn read_with_default(
         service: &Organisations,
         call: &Call,
         destinations: &mut Destinations,
         invitation: &Invitation,
         life: Option<prost_types::Duration>,
-        place: &str,
+        prefix: &str,
     ) -> Result<Self, Error> {
-        let draft = Self::read(service, call, destinations, invitation, life, place).await?;
+        let draft = Self::read(service, call, destinations, invitation, life, prefix).await?;
         let wants_default =
             draft.offer.application.is_none() && !invitation.skip_default_application;
         let destination = destinations.of(service, call, draft.organisation).await?;
@@ -230,28 +231,30 @@ impl Draft {
         };
         let named =
             Box::new(Invitation { application_id: default.to_string(), ..invitation.clone() });
-        match Self::read(service, call, destinations, &named, life, place).await {
+        match Self::read(service, call, destinations, &named, life, prefix).await {
             Ok(with_default) => Ok(Self { has_default_application: true, ..with_default }),
             Err(error @ Error::Database(_)) => Err(error),
             Err(_) => Ok(draft),
         }
     }
 
-    /// Parses the invitation of a root's first owner, which needs no rights. `fields` has earlier violations.
+    /// Parses the invitation of a new root's first owner, without checking the caller's rights. `fields` holds the
+    /// violations that the caller has already found, so that one error reports all of them.
     pub(crate) fn of_first_owner(
         service: &Organisations,
         call: &Call,
         invitation: &Invitation,
-        place: &str,
+        prefix: &str,
         mut fields: Fields,
     ) -> Result<Self, Error> {
-        let parsed = parse_invitation(service, invitation, None, place);
+        let parsed = parse_invitation(service, invitation, None, prefix);
         fields.append(parsed.fields);
-        let (Some(organisation), Some(email), Some(display_name), []) =
-            (parsed.organisation, parsed.email, parsed.display_name, fields.violations())
-        else {
+        let Some(organisation) = parsed.organisation else { return Err(Error::Invalid(fields)) };
+        let Some(email) = parsed.email else { return Err(Error::Invalid(fields)) };
+        let Some(display_name) = parsed.display_name else { return Err(Error::Invalid(fields)) };
+        if !fields.violations().is_empty() {
             return Err(Error::Invalid(fields));
-        };
+        }
         Ok(Self {
             organisation,
             root: organisation,
@@ -272,12 +275,12 @@ impl Draft {
         })
     }
 
-    /// Counts the invitation against the limits on inviting.
+    /// Counts the invitation against the rate limits. Fails if one of them is exceeded.
     pub(crate) async fn count(&self, service: &Organisations, call: &Call) -> Result<(), Error> {
         service.count_invitation(call, self.organisation, self.email.as_str()).await
     }
 
-    /// Returns the invitee's account from the identity service, which creates a missing one.
+    /// Gets the invitee's account from the identity service, which creates the account if it does not exist.
     ///
     /// The call is idempotent, so it can run before the transaction. If the transaction then fails, the unused account
     /// does no harm.
@@ -310,7 +313,7 @@ impl Draft {
         CreateInvitedUserRequest {
             email: self.email.to_string(),
             display_name: self.display_name.clone(),
-            // Organisations that refuse existing accounts create new ones with a random password.
+            // One policy setting switches on both rules: refuse existing accounts, and give new ones a random password.
             random_password: self.refuses_accounts,
             request_id: String::new(),
         }
@@ -328,8 +331,7 @@ impl Draft {
             id: service.clock.new_id(),
             organisation_id: self.organisation,
             email: self.email.into(),
-            // Use the name from the request. The account's name would tell the inviter who owns a guessed
-            // address.
+            // Use the name from the request. The account's name would tell the inviter who owns a guessed address.
             display_name: self.display_name,
             roles: self.roles.to_string(),
             application_roles: self.application_roles.to_string(),
@@ -362,17 +364,17 @@ fn parse_invitation(
     service: &Organisations,
     invitation: &Invitation,
     life: Option<prost_types::Duration>,
-    place: &str,
+    prefix: &str,
 ) -> ParsedInvitation {
     let mut fields = Fields::default();
-    let at = |field: &str| format!("{place}{field}");
+    let at = |field: &str| format!("{prefix}{field}");
     let organisation = fields.read(at("organisation_id"), parse_id(&invitation.organisation_id));
     let email = fields.read(at("email"), EmailAddress::parse(&invitation.email));
     let mut offer = Offer::default();
     for field in Offer::FIELDS {
-        offer.read_field(field, invitation, service.clock.now(), &mut fields, place);
+        offer.read_field(field, invitation, service.clock.now(), &mut fields, prefix);
     }
-    offer.check(&mut fields, place);
+    offer.check(&mut fields, prefix);
     let full_name = offer.full_name();
     let name = match invitation.display_name.as_str() {
         "" => &full_name,
@@ -384,9 +386,11 @@ fn parse_invitation(
     ParsedInvitation { fields, organisation, email, display_name, offer, life }
 }
 
-/// Reads the lifetime of a link from a request, as [`parse_lifetime`] does.
+/// Converts a link's lifetime from its protobuf form, and checks its range with [`parse_lifetime`].
 pub(crate) fn read_link_lifetime(life: prost_types::Duration) -> Result<Duration, Malformed> {
     let nanos = u32::try_from(life.nanos).ok();
+    // Round down to whole microseconds, because PostgreSQL stores no smaller unit.
     let life = nanos.and_then(|nanos| Duration::new(life.seconds, nanos / 1_000 * 1_000));
+    // A malformed duration becomes zero, which `parse_lifetime` refuses as too short.
     parse_lifetime(life.unwrap_or_default())
 }

@@ -13,16 +13,16 @@ use crate::{
     shared_rules::people::invited::{reset_name, set_name},
 };
 
-/// The account that a new link is for.
+/// The account to which a new invitation link is sent.
 pub(crate) struct Invitee {
     pub id: Uuid,
-    /// See [`invitation::Model::needs_link`].
+    /// True if the invitee can accept only through the emailed link, and not just by signing in.
     pub needs_link: bool,
 }
 
-/// Returns the account that currently owns an earlier invitation's address. The identity service creates a missing one.
+/// Looks up the address of an earlier invitation again, and returns its account. Creates one if there is none.
 ///
-/// The new link is sent to this address, which may have passed from the earlier invitee to somebody else.
+/// This may not be the account that was first invited, because the address may have passed to somebody else.
 pub(crate) async fn find_or_create_invitee(
     service: &Organisations,
     earlier: &invitation::Model,
@@ -38,13 +38,15 @@ pub(crate) async fn find_or_create_invitee(
     let user = answer.map_err(peer_error)?.into_inner().user.unwrap_or_default();
     let id = parse_id(&user.id)
         .map_err(|_| Error::Internal("a user without an identifier".to_owned()))?;
+    // `email_given_up` means that, according to the person's directory, the mailbox may now be somebody else's. Only
+    // the emailed link can then prove that the account's owner still reads it.
     Ok(Invitee { id, needs_link: user.email_given_up })
 }
 
-/// Gives the corrected name of an invitation to the account, if nobody has enrolled with it.
+/// After the invitee's name was corrected in an invitation, copies the name to the account, unless it has enrolled.
 ///
-/// The account keeps its name if another organisation has invited the person, too. A failure is only logged: the
-/// enrolment form proposes the name of the invitation anyway.
+/// The account keeps its name if another organisation has invited the person, too. A failure is only logged, because
+/// the enrolment form takes the name from the invitation anyway.
 pub(crate) async fn rename_account(service: &Organisations, changed: &invitation::Model) {
     let rename = async {
         let elsewhere = invitation::Entity::find()
@@ -62,12 +64,13 @@ pub(crate) async fn rename_account(service: &Organisations, changed: &invitation
     }
 }
 
-/// After an invitation's address was corrected, removes the invitee's name from the account at the wrong address. That
-/// account stays unused, so its address may later get an email saying that the registration has expired. Without this
-/// reset, the email would greet a stranger by the invitee's name.
+/// After an invitation's address was corrected, removes the invitee's name from the account at the wrong address.
 ///
-/// A failure is only logged, because the correction is already stored. If the invitee's data is erased later, the
-/// erasure repeats the reset.
+/// That account stays unused, so Usher may later email the wrong address that the registration has expired. The email
+/// must not greet a stranger by the invitee's name.
+///
+/// A failure is only logged, because the correction is already stored. If the invitee's personal data is erased later,
+/// the erasure tries again to remove the name.
 pub(crate) async fn reset_name_after_correction(
     service: &Organisations,
     wrong: &invitation::Model,
@@ -81,7 +84,7 @@ pub(super) fn peer_error(status: Status) -> Error {
     Error::Peer(Box::new(status))
 }
 
-/// Returns a client for the identity service, with this service's own token.
+/// Returns a client for the identity service. It authenticates as the organisation service, not as the caller.
 pub(super) async fn identity_client(
     service: &Organisations,
 ) -> Result<UserServiceClient<Peer>, Error> {

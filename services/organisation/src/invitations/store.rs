@@ -31,18 +31,17 @@ struct NewInvitation<'a> {
     row: invitation::Model,
     root: Uuid,
     is_bulk: bool,
-    /// True if the invitee has an account, and the organisation refuses such people.
+    /// True if the invitee already has an account, and the organisation's policy refuses existing accounts.
     is_refused: bool,
 }
 
-/// Creates invitations, each for its call and the account of its invitee. Returns one result for each draft, in
-/// their order.
+/// Stores drafts as invitations. Each draft comes with the call that asked for it, and with the invitee's account.
 ///
-/// If one draft is refused, the others are still created. Event for each invitation:
-/// `organisation.invitation.created.v1`, at its turn in the [`mail_queue`].
+/// Returns one result for each draft, in the same order. If one draft is refused, the others are still stored.
 ///
-/// The number of queries does not grow with the number of drafts, except for old invitations that must be marked
-/// as expired first.
+/// Each invitation gets the event `organisation.invitation.created.v1`. The [`mail_queue`] decides when to publish it.
+///
+/// The number of queries does not grow with the number of drafts, unless old invitations must be marked as expired.
 pub(crate) async fn create_all(
     service: &Organisations,
     change: &Change<'_>,
@@ -53,18 +52,20 @@ pub(crate) async fn create_all(
     let recipients: Vec<_> = rows.iter().map(|row| (row.organisation_id, &*row.email)).collect();
     let refused: HashSet<_> =
         outcomes.iter().flatten().filter(|new| new.is_refused).map(|new| new.row.id).collect();
-    // An overdue invitation to the same address blocks the insert until it is marked as expired. This is rare, so a
-    // single row is inserted first, and retried after `expire_due` only if it was blocked. With several rows,
-    // `expire_due` must run first. Otherwise the blocked rows would be inserted after the others, and transactions
-    // avoid deadlocks only by inserting all rows in the same order (by organisation and address).
+    // An old invitation that is past its expiry, but still stored as pending, blocks a new one to the same address.
+    // `expire_due` removes that obstacle by marking the old invitation as expired.
     let mut inserted = HashSet::new();
     if rows.len() == 1 {
+        // The obstacle is rare, so try a single row without `expire_due` first.
         inserted = writers::invitations::insert(change, &rows, refused.clone()).await?;
     }
     if inserted.is_empty() {
+        // Either the single row was blocked, or there are several rows. Several rows are always inserted in one
+        // statement, sorted by organisation and address, so that two transactions cannot deadlock.
         settlement::expire_due(change, &recipients).await?;
         inserted = writers::invitations::insert(change, &rows, refused).await?;
     }
+    // A row that is still not inserted conflicts with an invitation that really is pending.
     if inserted.len() < rows.len() {
         let pending = invitation::find_all_pending(change, &recipients, change.now).await?;
         for outcome in &mut outcomes {
@@ -95,10 +96,10 @@ pub(crate) async fn create_one(
     batch::only(created)
 }
 
-/// Builds the invitations. Refuses invitees who already have what is offered.
+/// Builds the rows of the invitations. Refuses invitees who already have everything that is offered.
 ///
 /// An account with status `invited` does not count as an existing account, because an invitation created it. A
-/// suspended account is invited like any other, because only its owner may learn about the suspension.
+/// suspended account is treated like an active one, so that the inviter does not learn about the suspension.
 async fn build<'a>(
     service: &Organisations,
     change: &Change<'_>,
@@ -109,7 +110,9 @@ async fn build<'a>(
     for (_, draft, account) in &wanted {
         let invitee = parse_id(&account.id).map_err(|error| Error::Internal(error.to_string()))?;
         pairs.push((invitee, draft.organisation));
-        enrolled.extend((account.status() != UserStatus::Invited).then_some(invitee));
+        if account.status() != UserStatus::Invited {
+            enrolled.push(invitee);
+        }
     }
     let held =
         membership::lock_invitees_and_read_roles(change, &enrolled, &pairs, change.now).await?;
@@ -129,8 +132,8 @@ async fn build<'a>(
                 ));
             }
         };
-        // Refuse an invitee who already has everything that is offered, unless the account was imported with an
-        // unverified address. In that case the mailbox may belong to somebody other than the existing member.
+        // Refuse an invitee who already has everything that is offered. An imported account with an unverified address
+        // is exempt: the mailbox may belong to another person, who is not a member yet.
         if !account.email_unverified
             && draft.is_access_held(invitee, &access)
             && draft.roles.are_among(held.get(&pair))
@@ -146,10 +149,10 @@ async fn build<'a>(
     Ok(wanted.into_iter().zip(pairs).map(build).collect())
 }
 
-/// Deletes new invitations to existing accounts where the organisation refuses these.
+/// Deletes the new rows that are marked `is_refused`, and sets their outcome to [`Error::AccountExists`].
 ///
-/// The rows are inserted before this check so that a conflict with a pending invitation is found first. That error is
-/// more useful, because it tells the inviter that the pending invitation can be resent.
+/// Those rows were inserted only to find out if the address already has a pending invitation. That error takes
+/// priority, because it tells the inviter that they can resend the pending invitation.
 async fn refuse_existing_accounts(
     change: &Change<'_>,
     outcomes: &mut [Result<NewInvitation<'_>, Error>],
@@ -164,7 +167,10 @@ async fn refuse_existing_accounts(
     writers::invitations::delete_provisional(change, refused).await
 }
 
-/// Asks for the emails of new invitations and writes their audit records, each in the name and trace of its call.
+/// Queues the emails of new invitations, and writes their audit records.
+///
+/// The invitations may come from different calls. So each email gets the trace of its own call, and each record names
+/// its own caller.
 async fn record_created(
     service: &Organisations,
     change: &Change<'_>,
@@ -181,8 +187,9 @@ async fn record_created(
     }
     mail_queue::add(change, mails).await?;
     audit::write::insert(change, records).await?;
-    // Store the inviters' names for the emails. On PostgreSQL, inserts such as the audit records above are buffered and
-    // sent as one statement before the next query. This call runs a query, so it comes last to avoid flushing the
-    // buffer early.
+    // Store the inviters' names, which the emails show.
+    //
+    // Keep this step last, because it runs a query. On PostgreSQL, the transaction collects inserts such as the audit
+    // records, and sends them together before its next query. An insert after this step would need another statement.
     people::remember_callers(change, created.iter().map(|new| &**new.call).collect()).await
 }

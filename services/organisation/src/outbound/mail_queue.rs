@@ -1,35 +1,27 @@
-//! The emails about invitations that wait for their turn.
+//! A queue in the database for emails about invitations.
 //!
-//! A broker's queue cannot tell bulk emails from single invitations, or one tenant from another, and links would expire
-//! while they wait there. So the events of bulk emails are held in the database, as are those of single invitations
-//! during a burst. [`dispatch`] publishes held events as earlier emails are sent.
+//! The mailer sends an email when it receives an event. If all events were published at once, one tenant's import would
+//! delay everybody else's emails, and links could expire while their events wait in the broker. So this queue holds
+//! events back, and [`dispatch`] publishes them as earlier emails are sent.
 //!
-//! There are two classes: bulk emails (imports, reminders, expiry notices and bulk resends) and single invitations.
-//! Each class has a window, which limits its emails in flight: those that are published but have no outcome yet. The
-//! window's size is the number of emails that the mailers send in eight seconds, but at least five. Its cap is 192 (48
-//! without RabbitMQ). The cap is halved while the other class has emails waiting for a turn, and raised by the number
-//! of emails sent in the last half second.
+//! # Terms
 //!
-//! Root organisations share the window equally. Some extra room is reserved, so that a root that starts sending later
-//! need not wait for the others. Single invitations skip the queue until their root has a full window in flight.
+//! - An email is *held* until its event is published. Publishing the event *releases* the email.
+//! - A released email is *in flight* until it has an outcome, such as sent or failed.
+//! - There are two *classes* of emails. *Bulk* emails are imports, reminders, expiry notices and bulk resends. *Single*
+//!   emails are all other invitations.
+//! - Each class has a *window*: the number of its emails that may be in flight. Root organisations share the window
+//!   equally. [`mail_window`] computes its size, and decides what to release if the mail server stops answering.
 //!
-//! If the mail server defers an email because of greylisting or a full mailbox, other emails are not affected. So the
-//! mailer reports the deferral through the cache, and the email leaves the window at once. After 50 deferrals in a row,
-//! the problem is probably general, and the mailer stops reporting them. Other deferred emails count only against their
-//! own root's share.
+//! Bulk emails are always held first. A single email skips the queue, unless the window is full.
 //!
-//! If no outcomes arrive at all, releasing stops after a few hundred emails. To find out whether sending works again,
-//! one email at a time is then released as a probe, at intervals that grow to half an hour. Each root that starts
-//! sending during that time also gets a probe.
+//! # While an email is held
 //!
-//! If an email is held for a minute or more, the invitation's expiry and reminder are postponed by the time waited:
-//! periodically during the wait, and again at the release. If somebody changes the expiry, only the wait after that
-//! change counts. The etag and the membership's dates do not change. A held reminder does not extend the link, and is
-//! dropped if the link would expire before the reminder is sent.
+//! The wait must not shorten the life of the link. So [`release`] adds the time waited to the invitation's expiry and
+//! to its reminder time. This changes neither the invitation's etag nor the dates of the offered membership.
 //!
-//! Resending an email republishes its original event, to the mailers only. Revoking or accepting an invitation, or
-//! reissuing it with a new link, cancels its held email. Stopping an import, or archiving or moving an organisation,
-//! does not. A suspended root gets no turns, so its emails wait until the root is resumed.
+//! Revoking, accepting or reissuing an invitation cancels its held email. Stopping an import does not, and neither does
+//! archiving or moving an organisation. The emails of a suspended root stay held until the root is resumed.
 
 pub(crate) mod backlog;
 pub(crate) mod dispatch;
@@ -62,29 +54,34 @@ use crate::{
 /// Time before the email of an invitation counts as delayed, unless a slow send rate explains the wait.
 const MAX_USUAL_WAIT: Duration = Duration::minutes(5);
 
-/// This process's part of the queue. Clones share it.
+/// The part of the queue that this process keeps in memory. Clones share the same state.
 #[derive(Clone)]
 pub(crate) struct MailQueue {
-    /// The emails in flight that both classes share.
+    /// The maximum number of emails in flight for both classes together. A root with few of them may exceed it.
+    ///
+    /// This number never changes. On each run, [`dispatch`] derives each class's `Window::capacity` from it.
     capacity: usize,
     local: Arc<Mutex<LocalState>>,
 }
 
-/// Tracks the single emails that skip the queue. They are counted in memory, so they need no database write.
+/// The state from which [`MailQueue::admit`] decides if a single email can skip the queue, without a database query.
 #[derive(Default)]
 struct LocalState {
     /// The emails that skipped the queue and are still in flight.
     direct: Vec<Model>,
-    /// The progress of single emails. The database stores it only while some of them have a row in the queue.
+    /// Statistics about single emails, such as how many were sent recently. While the queue's table has single emails,
+    /// [`dispatch`] uses the statistics in the database. Otherwise it uses this copy.
     progress: mail_progress::Model,
+    /// The current window of single emails.
     window: Window,
-    /// The mailers' last report.
+    /// The send rate that the mailers last reported.
     pace: MailPace,
-    /// For each root, how many slots of the window its rows in the database take: one per released email in flight. A
-    /// root with held emails is counted as filling the window, so that its new emails cannot overtake the held emails.
+    /// For each root, the number of single emails that went through the queue and are still in flight. A root with held
+    /// emails is counted as filling the whole window, so that its new emails cannot overtake the held ones.
     used: HashMap<Uuid, usize>,
     /// When an email was last added, released or finished.
     active_at: Option<Instant>,
+    /// When [`dispatch`] last ran.
     polled_at: Option<Instant>,
 }
 
@@ -96,7 +93,9 @@ impl MailQueue {
         Self { capacity, local: Arc::new(Mutex::new(local)) }
     }
 
-    /// Returns a cutoff: an email released before this time counts as delayed. Allows for the wait inside a mailer.
+    /// Returns a cutoff: an email that was released before this time, and has not been sent, counts as delayed.
+    ///
+    /// At a slow send rate, emails normally wait longer in the mailer, so the cutoff is earlier.
     pub(crate) fn delayed_before(&self, now: Time) -> Time {
         now - mail_window::timeout(self.local().window.interval).max(MAX_USUAL_WAIT)
     }
@@ -105,18 +104,18 @@ impl MailQueue {
         self.local.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the pace that the mailers report through the cache.
-    ///
-    /// While the cache is down, keeps the last reported send rate. If there is such a rate, also sets `has_long_wait`
-    /// as a precaution: emails without an outcome may still be waiting for their turn in a mailer.
+    /// Returns the send rate that the mailers report through the cache, or their last report if the cache is down.
     async fn pace(&self, cache: &Cache) -> MailPace {
         let report = MailPace::try_read(cache).await;
         let last = &mut self.local().pace;
-        *last = report.unwrap_or(MailPace { has_long_wait: last.interval.is_some(), ..*last });
+        // An `interval` means that the send rate is limited, so emails can wait long in a mailer. If the report is
+        // missing then, assume a long wait. Otherwise `dispatch` would take them for stuck, and release more emails.
+        let has_long_wait = last.interval.is_some();
+        *last = report.unwrap_or(MailPace { has_long_wait, ..*last });
         *last
     }
 
-    /// Returns true if an email may be published at once, and counts it.
+    /// Returns true if an email may skip the queue. In that case, also records the email as in flight.
     fn admit(&self, mail: &Model, now: Time) -> bool {
         let mut local = self.local();
         local.active_at = Some(Instant::now());
@@ -125,7 +124,7 @@ impl MailQueue {
         }
         let used_by_root = local.direct.iter().filter(|sent| sent.root_id == mail.root_id).count()
             + local.used.get(&mail.root_id).unwrap_or(&0);
-        // A root with few emails in flight may exceed the capacity, so that other roots' bursts cannot block it.
+        // A root with only a few emails in flight may exceed the capacity, so that busy roots cannot block it.
         let reserve = if used_by_root < HANDFUL { self.capacity } else { 0 };
         let fits = used_by_root < local.window.size()
             && local.direct.len() < local.window.capacity + reserve;
@@ -136,24 +135,25 @@ impl MailQueue {
     }
 }
 
-/// Asks for emails. Their events are published with the change if the budget allows, and are held otherwise.
+/// Requests emails. An email that may skip the queue has its event published in this transaction. The others are held.
 pub(crate) async fn add(change: &Change<'_>, mails: Vec<Model>) -> Result<(), DbErr> {
     let (direct, held): (Vec<_>, Vec<_>) =
         mails.into_iter().partition(|mail| change.service.mail_queue.admit(mail, change.now));
-    change.publish(Vec::from_iter(direct.iter().map(|mail| mail.event(false)))).await?;
-    // The metrics count an invitation at its creation, not at its turn.
+    let superseded = false;
+    change.publish(Vec::from_iter(direct.iter().map(|mail| mail.event(superseded)))).await?;
+    // Count the held events in the metrics now, so that an invitation is counted when it is created.
     change.note_events(held.iter().map(|mail| mail.routing_key().to_owned()));
     insert(change, held).await
 }
 
-/// Asks for the reminders or the expiry notices of invitations, as bulk emails.
+/// Requests the reminders or the expiry notices of invitations, as bulk emails.
 pub(crate) async fn add_notices(
     change: &Change<'_>,
     kind: Kind,
     invitations: &[&invitation::Model],
 ) -> Result<(), DbErr> {
-    let places: Vec<_> = invitations.iter().map(|it| it.organisation_id).collect();
-    let roots = organisation::roots(change, &places).await?;
+    let organisations: Vec<_> = invitations.iter().map(|row| row.organisation_id).collect();
+    let roots = organisation::roots(change, &organisations).await?;
     let notice = |invitation: &&invitation::Model| {
         let root = roots.get(&invitation.organisation_id).copied().unwrap_or_default();
         let id = change.service.clock.new_id();
@@ -175,24 +175,32 @@ pub(crate) async fn hold_again(change: &Change<'_>, mail: Model) -> Result<(), D
     insert(change, vec![mail]).await
 }
 
-/// Publishes the held events of a locked invitation, marked as superseded so that no email is sent. Call this before
-/// publishing the event that supersedes them.
+/// Cancels the held emails of an invitation. The caller must have locked the invitation.
+///
+/// Their events are still published, but marked as superseded, so the mailer sends nothing. To keep the events in
+/// order, call this before publishing the event that makes the emails obsolete.
 pub(crate) async fn supersede(change: &Change<'_>, invitation: Uuid) -> Result<(), DbErr> {
     let held = Entity::delete_many()
         .filter(Column::InvitationId.eq(invitation))
         .filter(Column::ReleasedAt.is_null());
     let held = held.exec_with_returning(change.connection()).await?;
-    let events = held.iter().map(|mail| mail.event(true)).collect();
+    let superseded = true;
+    let events = held.iter().map(|mail| mail.event(superseded)).collect();
     service::republish_all(change, &change.service.clock, events).await
 }
 
-/// Notes that a locked invitation has a new expiry, which the wait so far must not extend.
+/// Call this after somebody has changed an invitation's expiry. The caller must have locked the invitation.
+///
+/// The time for which an email is held is added to the invitation's expiry. But the new expiry was chosen just now, so
+/// only the wait from now on may be added to it.
 pub(crate) async fn restart_wait(
     change: &Change<'_>,
     invitation: &invitation::Model,
 ) -> Result<(), DbErr> {
     let update = Entity::update_many()
+        // The time from which the wait counts.
         .col_expr(Column::ExtendedAt, Expr::value(change.now))
+        // The time at which the wait will next be added to the expiry.
         .col_expr(Column::ExtendAt, Expr::value(queued_mail::extend_at(invitation, change.now)))
         .filter(Column::InvitationId.eq(invitation.id))
         .filter(Column::Kind.eq(Kind::Link));

@@ -32,11 +32,11 @@ struct AccountRequest {
 
 /// Returns the account of an email address. An address without an account gets one with status `invited`.
 ///
-/// An existing account stays as it is. Needs the scope `users.invite`.
+/// Of an existing account, only the time of its newest invitation changes. Needs the scope `users.invite`.
 ///
-/// Some organisations want a new account to have a random password from the start. With `random_password` it gets
-/// one, which is hashed and forgotten at once. The password is useless for sign-in, because an `invited`
-/// account cannot sign in. Enrolment replaces it with the person's own.
+/// Some organisations want a new account to have a random password from the start. With `random_password`, a password
+/// is generated, and only its hash is kept. Nobody can sign in with it, because an `invited` account cannot sign in.
+/// Enrolment replaces it with the person's own password.
 pub(crate) async fn create_invited(
     identity: &Identity,
     caller: &Caller,
@@ -79,8 +79,10 @@ async fn describe(identity: &Identity, accounts: Vec<user::Model>) -> Result<Vec
     Ok(accounts.into_iter().map(user).collect())
 }
 
-/// Finds or creates the accounts. Only their ids are stored with the idempotency key, so that no personal data outlives
-/// an erasure. A retry loads the accounts by those ids.
+/// Finds or creates the accounts. A retry with the same idempotency key gets the same accounts.
+///
+/// Only the accounts' ids are stored with the key, and a retry loads the accounts by those ids. A stored response would
+/// keep personal data after an account is erased.
 async fn replay_or_create(
     identity: &Identity,
     key: RequestKey,
@@ -98,7 +100,7 @@ async fn replay_or_create(
     let accounts = find_or_create(identity, wanted).await?;
     let users = accounts.iter().map(|it| User { id: it.id.to_string(), ..Default::default() });
     let stored = BatchCreateInvitedUsersResponse { users: users.collect() };
-    // Creating the accounts twice is harmless, so the key can have a transaction of its own.
+    // The key is stored in a separate transaction. After a crash in between, a retry just finds the accounts again.
     if key.get().is_some() {
         let tx = identity.database.begin().await?;
         if key.claim_encoded(&tx, identity.clock.now()).await?.is_none() {
@@ -108,15 +110,15 @@ async fn replay_or_create(
     Ok(accounts)
 }
 
-/// Parses one request, and notes its violations. `place` comes before the names of its fields.
+/// Parses one request. Adds an error to `fields` for each invalid field, whose name then begins with `prefix`.
 fn read(
     fields: &mut Fields,
-    place: &str,
+    prefix: &str,
     request: CreateInvitedUserRequest,
 ) -> Option<AccountRequest> {
     let CreateInvitedUserRequest { email, display_name, random_password, request_id: _ } = request;
-    let email = fields.read(format!("{place}email"), EmailAddress::parse(&email));
-    let name = format!("{place}display_name");
+    let email = fields.read(format!("{prefix}email"), EmailAddress::parse(&email));
+    let name = format!("{prefix}display_name");
     let name = fields.read(name, DisplayName::parse_optional(&display_name))?;
     let display_name = name.map(String::from).unwrap_or_default();
     Some(AccountRequest { email: email?, display_name, random_password })
@@ -138,8 +140,8 @@ async fn find_or_create(
     if renew_invitations(identity, &known).await? {
         known = of_emails(identity.database.read(), &wanted).await?;
     }
-    // Sorted by address, so that two calls with the same addresses cannot deadlock. If a call names an
-    // address twice, its first request counts.
+    // The map sorts the new accounts by address, so that two calls with the same addresses cannot deadlock. If an
+    // address occurs twice, the first request wins: `rev` makes it the last to be inserted into the map.
     let new: BTreeMap<_, _> = wanted
         .iter()
         .rev()
@@ -156,10 +158,11 @@ async fn find_or_create(
         }
         let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
         let insert = user::Entity::insert_many(rows).on_conflict(taken).into_query();
+        // Insert the users, and add their names to the search index (`WORDS`). Returns the users that were inserted.
         let created = user::WORDS
             .insert_with_owners::<user::Entity>(&identity.database, insert, names)
             .await?;
-        // If two calls invite the same address at once, one of them creates the account. The other reads it.
+        // A concurrent call has created some of the accounts first, so read those.
         if created.len() < new.len() {
             known = of_emails(identity.database.read(), &wanted).await?;
         }
@@ -170,26 +173,23 @@ async fn find_or_create(
     wanted.iter().map(account).collect()
 }
 
-/// How old the time of the newest invitation may be. It is much less than the time for which
-/// [`super::removal::unused_accounts`] leaves new invitations alone.
+/// The minimum time between two updates of an account's `invited_at`. This saves a write for repeated invitations.
 ///
-/// Inviting a person again updates their account's `invited_at`, so that the account is not removed as unused. If
-/// `invited_at` is more recent than this duration, the account is still safe from removal, so the write is skipped
-/// (unless the expiry email has already been requested).
-const RENEWED_AFTER: Duration = Duration::minutes(10);
+/// It must stay well below the hour for which [`super::removal::unused_accounts`] keeps an account after `invited_at`.
+const RENEWAL_INTERVAL: Duration = Duration::minutes(10);
 
-/// Notes the new invitation of people who have not enrolled, so that their accounts are not removed as
-/// unused.
+/// Sets `invited_at` to now for the accounts that have not enrolled, so that they are not removed as unused.
 ///
-/// Returns true if one of the accounts was removed just now. Then it must be created again.
+/// Returns true if one of the accounts has been removed since it was read. The caller must then create it again.
 async fn renew_invitations(
     identity: &Identity,
     known: &HashMap<String, user::Model>,
 ) -> Result<bool, DbErr> {
     let now = identity.clock.now();
+    // `expiry_mailed_at` is set if the removal has already begun, with an email to the person. Resetting it stops that.
     let is_old = |user: &&user::Model| {
         user.status == user::Status::Invited
-            && (user.invited_at < now - RENEWED_AFTER || user.expiry_mailed_at.is_some())
+            && (user.invited_at < now - RENEWAL_INTERVAL || user.expiry_mailed_at.is_some())
     };
     let old: Vec<_> = known.values().filter(is_old).map(|user| user.id).collect();
     if old.is_empty() {
@@ -227,7 +227,7 @@ async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::Activ
 }
 
 fn new_password() -> Result<SecretString, Error> {
-    // About 2 of the 64 bytes are discarded when they are mapped to characters. The password needs only 32.
+    // Mapping bytes to characters discards about 2 in 64. So 64 bytes are plenty for a password of 32 characters.
     let mut bytes = [0; 64];
     let filled = SystemRandom::new().fill(&mut bytes);
     let password = filled.ok().and_then(|()| password_policy::letters_and_digits(&bytes));

@@ -15,15 +15,16 @@ use crate::{
 
 /// Gives an invited user a name and a password or a passkey, and signs them in.
 ///
-/// The invitation link is the credential. The organisation service issued the link's token, so that service is asked to
-/// verify the token and identify the invitee. A single compare-and-set changes the status from `invited` to `active`,
-/// so only one enrolment succeeds even if the link is submitted several times concurrently.
+/// The token in the invitation link is the credential. The organisation service issued that token, so it is asked to
+/// verify the token and to identify the invitee. The status changes from `invited` to `active` in one conditional
+/// update. So if the form is submitted several times at once, only one enrolment succeeds.
 ///
-/// If the organisation requires a phone number or a second factor, the invitee first gets a challenge to provide it.
-/// The account is not activated until the challenge is completed.
+/// If the organisation requires a phone number or a second factor, this call fails with the token of a challenge. The
+/// invitee completes the challenge, and the call is repeated with `challenge_token`. Only then is the account
+/// activated.
 ///
-/// The enrolled user accepts the invitation afterwards. A crash in between loses nothing, because the link
-/// then leads to sign-in.
+/// Accepting the invitation is a separate call, which comes afterwards. A crash between the two calls loses nothing:
+/// the link then shows the sign-in form, and the invitee can still accept.
 pub(crate) async fn enrol(
     identity: &Identity,
     device: Device,
@@ -43,6 +44,7 @@ pub(crate) async fn enrol(
     let mut fields = Fields::default();
     let token = fields.read("link_token", parse_token(link_token));
     let name = PersonName::read(&mut fields, &display_name, &given_name, &family_name);
+    // After a challenge, the password is optional, because the invitee may have created a passkey instead.
     let chosen = match challenge_token.is_empty() {
         true => fields.read("password", NewPassword::parse(&password)).map(Some),
         false => fields.read_optional("password", &password, NewPassword::parse),
@@ -74,6 +76,8 @@ pub(crate) async fn enrol(
     if hash.is_none() {
         passkey_enrolment::require_passwordless(&challenge)?;
     } else if challenge.progress.is_passwordless && challenge.step(identity) == Step::Done {
+        // The invitee has completed a passwordless challenge with a passkey, but has chosen a password as well.
+        // `authenticate` never records a password for such a challenge, so record it here.
         challenge.progress.methods.add(Method::Password);
     }
     let Authenticated { tx, user, proof, .. } =

@@ -24,16 +24,16 @@ use crate::{
 
 /// Signs a user in with email address and password.
 ///
-/// An unknown address and a wrong password get the same answer, after the same time. Only the right password
-/// shows that an account is suspended. [`crate::authentication::passwords::lockout`] limits how often a password may be
-/// wrong.
+/// An unknown address and a wrong password get the same answer, after the same time. A suspension is revealed only to
+/// a caller who knows the password. [`crate::authentication::passwords::lockout`] limits the number of wrong passwords.
 ///
-/// If the hash of the password was made with earlier parameters, the password is rehashed. A person who must change
-/// their password gets a link for that by email. Nobody can sign in while a change of the account's address is disputed
-/// ([`crate::accounts::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of
-/// a session.
+/// In these cases, the right password does not yet give a session:
 ///
-/// Event: `identity.account.mail.v1`, if a browser is new, or if the password must be changed.
+/// - The person must change their password. They get a link for that by email.
+/// - A change of the account's address is disputed ([`crate::accounts::email_changes::disputes`]).
+/// - A second factor is required. The person gets a challenge for it.
+///
+/// Publishes `identity.account.mail.v1`, which requests an email, if the browser is new or the password must change.
 pub(crate) async fn create_session(
     identity: &Identity,
     device: Device,
@@ -46,6 +46,7 @@ pub(crate) async fn create_session(
     let (Some(email), Some(password)) = (email, password) else {
         return Err(Error::Invalid(fields));
     };
+    // If the queue for password hashing is full, refuse the call now, before it costs a query.
     identity.hashing.ensure_place()?;
     let user = user::of_email(&email).one(identity.database.read()).await?;
     let answer = sign_in(identity, &device, &email, password, user.as_ref()).await;
@@ -70,9 +71,11 @@ async fn sign_in(
     user: Option<&user::Model>,
 ) -> Result<CreateSessionResponse, Error> {
     let device_number = user.and_then(|user| identity.known_device(device, user.id));
-    let account = (email.as_str(), user.map_or(0, |user| user.unlocks));
+    // Wrong passwords are counted under this key. It includes how often a lockout was lifted, so that lifting one
+    // starts a new count.
+    let lockout_key = (email.as_str(), user.map_or(0, |user| user.unlocks));
     let unlimited = &identity.unlimited_networks;
-    let attempt = Attempt::new(&identity.cache, account, device.from, device_number, unlimited);
+    let attempt = Attempt::new(&identity.cache, lockout_key, device.from, device_number, unlimited);
     let attempt = attempt.begin().await?;
 
     let user = user.filter(|user| user.status != user::Status::Invited);
@@ -94,7 +97,7 @@ async fn sign_in(
 
     attempt.succeed().await;
     if let Err(error) = renew_hash(identity, device, user, password).await {
-        // The next sign-in can do it.
+        // The old hash still works, and the next sign-in tries again.
         tracing::warn!(?error, "a password could not be rehashed");
     }
     let policy = Policy::fetch(identity, user.id, None).await?;
@@ -111,7 +114,7 @@ async fn sign_in(
     admit(identity, authenticate(identity, tx, challenge).await?, device).await
 }
 
-/// Rehashes the password if its hash was made with earlier parameters.
+/// Hashes the password again if its stored hash was made with outdated parameters.
 async fn renew_hash(
     identity: &Identity,
     device: &Device,

@@ -1,4 +1,4 @@
-//! The end of a sign-in, with a password, a passkey or a directory.
+//! The last step of a sign-in by password, passkey or SSO: creating the session.
 
 use api::identity::v1::{AccountMail, CreateSessionResponse};
 use db::{DbErr, Transaction};
@@ -11,9 +11,10 @@ use crate::{
     error::Error, foundation::device::Device,
 };
 
-/// Begins the session of a person who has been authenticated, and commits.
+/// Creates the session of a person who has been authenticated, and commits the transaction.
 ///
-/// Event: `identity.account.mail.v1`, if the browser is unknown, unless the account has just been created.
+/// If the person has not used this browser before, publishes `identity.account.mail.v1` to warn them by email. An
+/// account that has just been created gets no warning.
 pub(crate) async fn admit(
     identity: &Identity,
     authenticated: Authenticated,
@@ -47,6 +48,8 @@ impl Identity {
         proof: &Proof,
     ) -> Result<session::Model, DbErr> {
         let now = self.clock.now();
+        // `generation` numbers the session's refresh tokens. A browser keeps one token for the whole session, so its
+        // generation stays at `BROWSER` (0). Other clients start at 1, and get a new token with each refresh.
         let (generation, expires_at) = match device.is_browser {
             true => (session::BROWSER, self.browser_expiry(now, now)),
             false => (1, now + CLIENT_IDLE_TIMEOUT),

@@ -54,14 +54,14 @@ const FRESH_SIGN_IN_LIFETIME: Duration = Duration::minutes(10);
 /// Where a request comes from.
 struct Origin {
     addresses: Addresses,
-    /// The device login, if the application uses the device grant.
+    /// The device that waits for the person's approval, if the application uses the device grant (RFC 8628).
     device: Option<Pending>,
 }
 
-/// Checks the request of an application to sign a person in, and says what happens next.
+/// Checks an application's request to sign a person in, and returns the next step.
 ///
-/// An unknown application and an unregistered redirect URL are errors, because the person must not be sent
-/// there. The application learns about all other mistakes.
+/// An unknown application or an unregistered redirect URL fails the call, because the person must not be redirected to
+/// such a URL. Other mistakes in the request are returned as `Next::Error`, which the gateway sends to the application.
 pub(crate) async fn authorise(
     identity: &Identity,
     caller: Option<Caller>,
@@ -110,18 +110,14 @@ pub(crate) async fn authorise(
         has_registration: client.has_registration(),
         ..Default::default()
     };
-    // Wrong user codes are rate-limited per person, so only a signed-in person may try a code.
+    // A user code identifies the waiting device. Guesses are rate-limited per person, so the person must sign in first.
     if is_device_grant && person.is_none() {
-        return Ok(AuthoriseResponse {
-            next: Some(Next::SignIn(SignInNeeded { again: false })),
-            ..answer
-        });
+        let next = Next::SignIn(SignInNeeded { again: false });
+        return Ok(AuthoriseResponse { next: Some(next), ..answer });
     }
     if origin.device.as_ref().is_some_and(|device| device.is_approved) {
-        return Ok(AuthoriseResponse {
-            next: Some(Next::DeviceApproved(DeviceApproved {})),
-            ..answer
-        });
+        let next = Next::DeviceApproved(DeviceApproved {});
+        return Ok(AuthoriseResponse { next: Some(next), ..answer });
     }
     let wanted = match Parameters::read(identity, request, &client, is_device_grant).await? {
         Ok(wanted) => wanted,
@@ -166,6 +162,8 @@ async fn next_step(
     }
     let policy = client.policy.and(Policy::of(wanted.strength));
     let proved = Methods::read(&session.methods);
+    // The session must be strong enough for the sign-in policy, and for what the application requests. The second
+    // comparison is stricter: `for_applications` does not count a password reset link as a second factor.
     let is_too_weak = proved.strength() < policy.strength
         || proved.for_applications().strength() < wanted.strength;
     if let Some(person) = person
@@ -176,22 +174,21 @@ async fn next_step(
         }
         let challenge =
             recent_factor_step_up::begin_own(identity, person, Goal::Strengthen, policy).await?;
-        return Ok(Next::ChallengeToken(
-            recent_factor_step_up::store(identity, challenge).await?.token(identity),
-        ));
+        let stored = recent_factor_step_up::store(identity, challenge).await?;
+        return Ok(Next::ChallengeToken(stored.token(identity)));
     }
     admit(identity, client, session, &earlier, wanted, origin).await
 }
 
-/// Returns the session of the person, or the answer that they must sign in first.
+/// Returns the person's session, or else the next step, which is usually the sign-in page.
 ///
-/// The person must sign in again if their session is older than `max_age`, or if the application sends `prompt=login`.
-/// The resumed request then has `signed_in_since`, and a session begun after that time counts as new. Anybody can edit
-/// this value in the URL, so the session must also have begun within [`FRESH_SIGN_IN_LIFETIME`]. The application learns
-/// the real time of the sign-in from the ID token.
+/// The person must sign in again if their session is older than `max_age` (`prompt=login` sets it to 0). The gateway
+/// then adds `signed_in_since` to the request, and a session created after that time is accepted as new. Anybody can
+/// edit that value in the URL, so the session must also be younger than [`FRESH_SIGN_IN_LIFETIME`]. The application can
+/// check the real time of the sign-in in the ID token.
 ///
-/// If the application expects another person, the browser is sent to the sign-in page. If the wrong person signs in
-/// there, the application gets an error.
+/// If the application expects another person, the next step is the sign-in page. If the wrong person signs in there,
+/// the application gets an error.
 async fn find_session(
     identity: &Identity,
     person: Option<&Caller>,
@@ -207,31 +204,31 @@ async fn find_session(
     let found = sid::read_session(identity.database.read(), id, client.id, now).await?;
     let Some((session, earlier)) = found else { return sign_in(false) };
     let began_after = |since: Time| session.created_at >= since.max(now - FRESH_SIGN_IN_LIFETIME);
-    let is_new = wanted.signed_in_since.is_some_and(began_after);
-    // With `max_age`, the age counts from the person's sign-in. Otherwise it counts from the session's creation, and is
-    // limited to a browser session's lifetime, even for a program's session, which can live longer.
-    let age =
-        now - if wanted.max_age.is_some() { session.signed_in_at() } else { session.created_at };
-    // A directory can start a new session without prompting the person, so the sign-in there must be recent too.
-    let has_just_signed_in = is_new
-        && wanted
-            .signed_in_since
-            .is_some_and(|since| session.signed_in_at() >= since - MAX_CLOCK_SKEW);
-    let is_too_old = age >= wanted.max_age.unwrap_or(identity.session_life) && !has_just_signed_in;
-    if is_too_old || wanted.max_age.is_some() && session.has_unknown_age() {
+    let is_new_session = wanted.signed_in_since.is_some_and(began_after);
+    // With SSO, the identity provider may reuse an old sign-in without asking the person. The session is then new, but
+    // `signed_in_at()`, the time of the sign-in at the provider, is old. So that time must be checked, too.
+    let signed_in_after = |since: Time| session.signed_in_at() >= since - MAX_CLOCK_SKEW;
+    let has_signed_in_again = is_new_session && wanted.signed_in_since.is_some_and(signed_in_after);
+    let is_over_age_limit = match wanted.max_age {
+        Some(max_age) => now - session.signed_in_at() >= max_age,
+        // The default limit is the lifetime of a browser session. Other sessions, such as the CLI's, can live longer.
+        None => now - session.created_at >= identity.session_life,
+    };
+    let cannot_check_max_age = wanted.max_age.is_some() && session.has_unknown_age();
+    if (is_over_age_limit && !has_signed_in_again) || cannot_check_max_age {
         return sign_in(true);
     }
     if !is_expected(identity, client, session.user_id, wanted).await? {
         let other = refusal("login_required", "another person has signed in");
-        return if is_new { Ok(Err(Next::Error(other))) } else { sign_in(true) };
+        return if is_new_session { Ok(Err(Next::Error(other))) } else { sign_in(true) };
     }
     Ok(Ok((session, earlier)))
 }
 
 /// Returns true if the application expects this person, or nobody in particular.
 ///
-/// The application names the person with `id_token_hint`, or with `sub` in `claims`. If the hint cannot be verified,
-/// for example because its signing key is gone, any person may sign in, except with `prompt=none`.
+/// The application names the person with `id_token_hint`, or with `sub` in `claims`. A hint that cannot be verified,
+/// for example because its signing key is gone, matches everybody. With `prompt=none`, it matches nobody.
 async fn is_expected(
     identity: &Identity,
     client: &Client,
@@ -245,15 +242,16 @@ async fn is_expected(
     if wanted.id_token_hint.is_empty() {
         return Ok(true);
     }
-    let hint = id_token::read(identity, &wanted.id_token_hint).await?;
-    // An imported (former) subject counts only in this client's own tokens: elsewhere it may name another person.
-    Ok(hint.map_or(!wanted.is_silent, |hint| {
-        hint.subject == user.to_string()
-            || hint.subject == subject && hint.client_id == client.effective_client_id()
-    }))
+    let Some(hint) = id_token::read(identity, &wanted.id_token_hint).await? else {
+        return Ok(!wanted.is_silent);
+    };
+    // For an imported person, `subject` can be the `sub` that they had at their previous provider. In a token of
+    // another application, the same value could mean somebody else. The user id means the same person everywhere.
+    let is_own_token = hint.client_id == client.effective_client_id();
+    Ok(hint.subject == user.to_string() || (is_own_token && hint.subject == subject))
 }
 
-/// Issues a code, unless the person has to choose an organisation or to agree first ([`must_agree`]).
+/// Issues a code, unless the person must first choose an organisation or give consent ([`must_agree`]).
 async fn admit(
     identity: &Identity,
     client: &Client,
@@ -262,15 +260,13 @@ async fn admit(
     wanted: Parameters,
     origin: Origin,
 ) -> Result<Next, Error> {
+    // If the tokens must be for one organisation (`is_for_one`), a person with access in several has to choose.
     let organisation_id = match &*client.access {
         [_, _, ..] if wanted.is_for_one => {
             let choice =
                 organisation_choice::list(identity, client, session.user_id, &wanted).await?;
-            return Ok(wanted.ask(
-                Next::Organisation(choice),
-                "interaction_required",
-                "the person must choose an organisation",
-            ));
+            let why = "the person must choose an organisation";
+            return Ok(wanted.ask(Next::Organisation(choice), "interaction_required", why));
         }
         [only] if wanted.is_for_one => parse_id(&only.organisation_id).ok(),
         _ => None,
@@ -281,10 +277,10 @@ async fn admit(
         None => without_api(&wanted.scope),
     };
     // A public application has no secret, so a thief could use its refresh token. It therefore gets `offline_access`
-    // only if the person has confirmed the consent page. If nothing else requires that page, the scope is dropped.
+    // only through the consent page. If nothing else needs that page, the sign-in goes on without the scope.
     let is_public = client.application.public;
     let unconfirmed_scope = if is_public { without_offline(&scope) } else { scope.clone() };
-    // An attacker can send a person a device's user code, so the device grant always shows the consent page.
+    // An attacker could send the person the code of the attacker's device. So the device grant always asks for consent.
     if !wanted.confirmed
         && (origin.device.is_some()
             || must_agree(database, client, &session, &wanted, &unconfirmed_scope).await?)
@@ -346,7 +342,8 @@ async fn admit(
     Ok(next)
 }
 
-/// Returns the APIs for which a sign-in can get tokens now, separated by spaces. The default audience needs no list.
+/// Returns the ids of the APIs that a sign-in can get tokens for, separated by spaces. These are the APIs listed in the
+/// application's settings, and the API that a token is for if the request names none.
 fn reachable_apis(client: &Client, scope: &str) -> String {
     let listed = Target::all(client).into_iter().map(|target| target.id);
     let ids = listed.chain(access_token::default_audience(client, scope));
@@ -364,16 +361,7 @@ fn record(
     identity.record_application_sign_in(session, application, origin.addresses, outcome);
 }
 
-/// Returns true if the person must agree before the application gets a code.
-///
-/// A person who was granted access usually need not agree. But anybody can send a link to an application that is open
-/// to all, so a person without access must agree before the application first learns who they are.
-///
-/// People also agree once before an application uses Usher's API with their rights. For a public application
-/// they agree each time, because another program on the device could pretend to be it (RFC 8252, 8.6). That
-/// also applies to a public application with a list of APIs, whose refresh token opens all of them.
-///
-/// A person who is admitted only through access to an API was never granted the application, so they agree each time.
+/// Returns true if the person must agree on the consent page before the application gets a code.
 async fn must_agree(
     database: &db::Connection,
     client: &Client,
@@ -382,16 +370,23 @@ async fn must_agree(
     scope: &str,
 ) -> Result<bool, DbErr> {
     let uses_api = uses_api(scope);
-    if wanted.asks_for_consent
-        || wanted.access_api.is_some()
-        || client.application.public && (uses_api || client.lists_apis())
-    {
+    // With `access_api`, the person is admitted because they have access to an API that the application calls. Nobody
+    // has granted them the application itself, so they agree each time.
+    if wanted.asks_for_consent || wanted.access_api.is_some() {
         return Ok(true);
     }
+    // Another program on the device could pretend to be a public application (RFC 8252, 8.6). So the person agrees each
+    // time if the application can get tokens for Usher's API (`uses_api`), or for other APIs that its settings list.
+    if client.application.public && (uses_api || client.lists_apis()) {
+        return Ok(true);
+    }
+    // A person who was granted access need not agree, unless the application will use Usher's API with their rights.
     if !uses_api && !client.access.is_empty() {
         return Ok(false);
     }
-    // The page names these scopes. So an earlier agreement counts only if it included them, too.
-    let named = [OPENID, API, MANAGE, OFFLINE].into_iter().filter(|it| has(scope, it));
-    Ok(!client_session::is_known(database, session.user_id, client.id, named).await?)
+    // Everybody else agrees once. This includes a person without access: anybody can send them a link to an open
+    // application, which must not learn who they are without their consent.
+    // The consent page shows the four scopes below. An earlier sign-in counts only if it had all the requested ones.
+    let requested = [OPENID, API, MANAGE, OFFLINE].into_iter().filter(|name| has(scope, name));
+    Ok(!client_session::is_known(database, session.user_id, client.id, requested).await?)
 }

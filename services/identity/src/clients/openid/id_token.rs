@@ -11,13 +11,15 @@ use crate::{
 
 const TYPE: &str = "JWT";
 
-/// Writes the ID token of a sign-in (OpenID Connect Core, section 2).
+/// Builds and signs the ID token of a sign-in (OpenID Connect Core, section 2).
 ///
-/// The first one repeats the `nonce` of the request, and later ones do not (12.2).
+/// Only the first ID token of a sign-in has the request's `nonce`. Those from a refresh do not (section 12.2).
 ///
-/// It has the claims that the application has asked for by name. With the setting `id_token_claims`, it also has
-/// those of its scopes, and the roles. It never has the organisations, because it must fit into the URL of a
-/// sign-out.
+/// The token has the claims that the application requested in the `claims` parameter. If the application has the
+/// setting `id_token_claims`, the token also has the roles, and the claims of the granted scopes.
+///
+/// The token never lists the person's organisations. It must stay small, because applications send it back in the URL
+/// of a sign-out.
 pub(super) fn write(
     identity: &Identity,
     key: &Key,
@@ -42,7 +44,7 @@ pub(super) fn write(
     jwt::sign(key, TYPE, token)
 }
 
-/// Adds the claims that are known, as userinfo names them.
+/// Adds the person's claims to the token, under the same names as in a userinfo response. Empty ones are left out.
 fn add_person(token: &mut Value, person: GetUserInfoResponse) {
     if !person.email.is_empty() {
         token["email_verified"] = json!(true);
@@ -71,13 +73,14 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
 /// The contents of an ID token that an application has sent back.
 pub(super) struct Hint {
     pub client_id: String,
-    /// The `sub` claim. A former subject, imported from an earlier provider, is unique only together with `client_id`.
+    /// The `sub` claim: the user id, or the `sub` that an imported person had at their previous provider. An imported
+    /// value identifies a person only together with `client_id`.
     pub subject: String,
-    /// The session in which the application signed the person in.
+    /// The `sid` claim: the session in which the person signed in to the application.
     pub session: Uuid,
 }
 
-/// Reads an ID token that Usher has signed, even if it has expired. `None` for all other texts.
+/// Reads an ID token that Usher has signed, even if it has expired. Returns `None` if `token` is anything else.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<Hint>, Error> {
     Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
         let client_id = claims["aud"].as_str()?.to_owned();

@@ -50,7 +50,7 @@ pub(crate) async fn issue_tokens(
         }
         GrantType::SignIn(proof) => {
             let answer = redeem(identity, &client_id, client_secret, proof, target).await;
-            // Only an authenticated client gets this error, so `client_id` is a real id and safe to log.
+            // Only an authenticated client gets `GrantInvalid`. So `client_id` is a real id here, and safe to log.
             if let Err(Error::GrantInvalid(cause)) = &answer {
                 tracing::warn!(client_id, cause = cause.as_str(), "a grant was refused");
                 identity.openid.refused_grants.count(&[("cause", cause.as_str())]);
@@ -62,13 +62,15 @@ pub(crate) async fn issue_tokens(
 
 /// Exchanges a code, a device code or a refresh token for tokens (RFC 6749, 4.1.3 and 6; RFC 8628, 3.4).
 ///
-/// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
-/// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
-/// [`single_use_codes_and_tokens`] has the exceptions.
+/// A code or refresh token can be used only once. If one is used again, somebody may have stolen a copy. All tokens of
+/// that sign-in are then revoked, and the person must sign in again. [`single_use_codes_and_tokens`] has the
+/// exceptions.
 ///
-/// The person must still have access to the application. This takes one query, one call to the organisation
-/// service and one update. Every few minutes, two more statements prolong the session of the person. A listed API
-/// takes another call.
+/// The person must still have access to the application.
+///
+/// The whole exchange usually takes one query, one call to the organisation service and one update. A token for another
+/// API ([`super::listed_apis`]) takes one more call. Every few minutes, two more statements keep the person's session
+/// from expiring.
 async fn redeem(
     identity: &Identity,
     client_id: &str,
@@ -81,7 +83,8 @@ async fn redeem(
         Proof::RefreshToken { token, .. } => identity.openid.refresh_tokens.open(token),
         Proof::DeviceCode(code) => {
             match Box::pin(device_code::poll(identity, client_id, &client_secret, code)).await? {
-                // The approval stored a sign-in under the device login's id. Redeem it like an authorisation code.
+                // Approving the device has stored a sign-in with this id. Redeem it like an authorisation code, which
+                // is generation 0 of a sign-in's tokens.
                 (DeviceLoginState::Approved, id) => Some(Sealed { id, generation: 0 }),
                 (state, _) => {
                     return Ok(IssueTokensResponse {
@@ -105,74 +108,77 @@ async fn redeem(
         ..grant_request.unwrap_or_default()
     };
     let mut client = client::authenticate(identity, client_request).await?;
-    let Grant { generation, session, user, last_used_at } = grant?;
+    // `sign_in` is the person's sign-in to this application. It is separate from their session at Usher.
+    let Grant { generation, session: sign_in, user, last_used_at } = grant?;
     if let Proof::Code { redirect_url, verifier, .. } = &proof {
-        pkce::require_same_request(&session, redirect_url, verifier)?;
+        pkce::require_same_request(&sign_in, redirect_url, verifier)?;
     }
     // Load the signing key before the code is used up, so that the code stays valid if there is no key.
     let key = keys::signing(identity, client.algorithm()).await?;
-    let id = session.id;
+    let id = sign_in.id;
+    // `Grant::find` leaves out the user if the sign-in has ended, or if the account is no longer active.
     let Some(user) = user else {
-        return end_grant(identity, id, why_ended(&session, identity.clock.now())).await;
+        return end_grant(identity, id, why_ended(&sign_in, identity.clock.now())).await;
     };
-    if !client.admits(&session) {
+    if !client.admits(&sign_in) {
         return end_grant(identity, id, GrantRefusal::AccessLost).await;
     }
-    // Write the access token before the code is used up, too: the target may be refused, or a lookup may fail.
+    // Build the access token before the code is used up, too. This step can fail, for example if the client may not get
+    // a token for the API that it asks for (`target`).
     let requested_scope =
         if let Proof::RefreshToken { scope, .. } = &proof { scope.as_str() } else { "" };
     let access =
-        token_contents::write(identity, &key, &mut client, &session, target, requested_scope)
+        token_contents::write(identity, &key, &mut client, &sign_in, target, requested_scope)
             .await?;
-    let session = match replace(identity, generation, session).await? {
-        Redemption::Successor(session) => *session,
-        // A client with a list of APIs refreshes the tokens for all of them concurrently, so one refresh can overtake
-        // another. The client would treat `invalid_grant` as the end of the sign-in, so answer the overtaken request
-        // with the newest refresh token instead.
-        Redemption::Stale(session) if client.lists_apis() => *session,
+    let sign_in = match replace(identity, generation, sign_in).await? {
+        Redemption::Successor(sign_in) => *sign_in,
+        // A client that calls several APIs refreshes their tokens concurrently, so one refresh can overtake another.
+        // The client would treat `invalid_grant` as the end of the sign-in. So the overtaken request succeeds, and gets
+        // the newest refresh token.
+        Redemption::Stale(sign_in) if client.lists_apis() => *sign_in,
         Redemption::Stale(_) => return Err(GrantRefusal::Overtaken.into()),
         Redemption::Invalid => return end_grant(identity, id, GrantRefusal::Reused).await,
     };
     if last_used_at.is_some_and(|at| identity.is_due_to_prolong(at))
-        && let Some(signed_in) =
-            session::Entity::find_by_id(session.session_id).one(identity.database.read()).await?
+        && let Some(usher_session) =
+            session::Entity::find_by_id(sign_in.session_id).one(identity.database.read()).await?
     {
-        identity.prolong(&signed_in).await?;
+        identity.prolong(&usher_session).await?;
     }
-    let refresh = Sealed { id, generation: session.generation };
+    let refresh = Sealed { id, generation: sign_in.generation };
     let now = identity.clock.now();
     Ok(IssueTokensResponse {
         access_token: access.token,
         expires_in: Some(prost_types::Duration {
-            seconds: (session.token_end(now) - now).num_seconds(),
+            seconds: (sign_in.token_end(now) - now).num_seconds(),
             nanos: 0,
         }),
         refresh_token: identity.openid.refresh_tokens.seal(refresh),
-        id_token: if session.has_scope(OPENID) {
-            id_token::write(identity, &key, &client, &session, user)?
+        id_token: if sign_in.has_scope(OPENID) {
+            id_token::write(identity, &key, &client, &sign_in, user)?
         } else {
             String::new()
         },
-        sid: session.sid.to_string(),
+        sid: sign_in.sid.to_string(),
         scope: access.scope,
         device_state: DeviceLoginState::Unspecified.into(),
     })
 }
 
-/// Returns why all tokens of a sign-in are invalid.
-fn why_ended(session: &client_session::Model, now: Time) -> GrantRefusal {
-    if session.access_lost_at.is_some() {
+/// Returns the reason why a sign-in has ended.
+fn why_ended(sign_in: &client_session::Model, now: Time) -> GrantRefusal {
+    if sign_in.access_lost_at.is_some() {
         GrantRefusal::AccessLost
-    } else if session.revoked_at.is_some() {
+    } else if sign_in.revoked_at.is_some() {
         GrantRefusal::Revoked
-    } else if session.expires_at <= now {
+    } else if sign_in.expires_at <= now {
         GrantRefusal::Expired
     } else {
         GrantRefusal::SignedOut
     }
 }
 
-/// Refuses a code or a refresh token, and revokes all tokens that its sign-in has got.
+/// Refuses a code or a refresh token, and revokes all tokens that were issued for the same sign-in.
 async fn end_grant(
     identity: &Identity,
     id: Uuid,

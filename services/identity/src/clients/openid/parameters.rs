@@ -13,59 +13,62 @@ use crate::{
     error::Error,
 };
 
-/// Size of an OpenID Connect `nonce`.
+/// Maximum size of an OpenID Connect `nonce`.
 const MAX_NONCE_BYTES: usize = 500;
-/// Permissions in the `scope` of one sign-in.
+/// Maximum number of permissions in the `scope` of one sign-in.
 const MAX_REQUESTED_PERMISSIONS: usize = 50;
 
-/// The parameters of an authorisation request that was checked.
+/// The validated parameters of an authorisation request.
 pub(super) struct Parameters {
     pub redirect_url: String,
     /// The scopes, including the requested permissions.
     pub scope: String,
-    /// The listed APIs that the request names, each once.
+    /// The APIs that the request names in `resource`, without duplicates. An application's settings list the APIs that
+    /// it may get tokens for, and the request can name only those. See [`super::listed_apis`].
     pub apis: Vec<Target>,
-    /// Set if the request names exactly one API, and access to that API counts as access to the application.
+    /// Set if the request names exactly one API, and the application admits everybody who has access to that API.
     pub access_api: Option<Target>,
-    /// True if the tokens are for one organisation.
+    /// True if the tokens must be limited to one of the person's organisations.
     pub is_for_one: bool,
-    /// The claims that the application asks for by name, for userinfo, separated by spaces.
+    /// The claims that the `claims` parameter requests for the userinfo endpoint, separated by spaces.
     pub claims: String,
-    /// The claims that the application asks for by name, for the ID token, separated by spaces.
+    /// The claims that the `claims` parameter requests for the ID token, separated by spaces.
     pub id_token_claims: String,
-    /// The only person who may sign in. `None` if the application does not name one.
+    /// The `sub` that the `claims` parameter demands, if any. Only that person may sign in.
     pub subject: Option<String>,
     pub nonce: String,
     pub code_challenge: String,
     /// True if the request names an organisation.
     pub names_organisation: bool,
-    /// The search among the organisations that the person can choose. May be empty.
+    /// The text that the person has typed to search the organisations that they can choose from. May be empty.
     pub organisation_search: String,
-    /// True if the application wants the person to agree (`prompt=consent`).
+    /// True if the application asks for the consent page (`prompt=consent`).
     pub asks_for_consent: bool,
-    /// True if the person has agreed.
+    /// True if the person has just agreed on the consent page.
     pub confirmed: bool,
-    /// The age from which a session is too old. `None` if the application accepts sessions of any age.
+    /// The maximum time since the person signed in. `None` if the application sets no limit.
     pub max_age: Option<Duration>,
-    /// The time from which a sign-in counts as new.
+    /// When the person was sent to sign in again. A session that was created after this time counts as new.
     pub signed_in_since: Option<Time>,
     /// An ID token of the person whom the application expects. May be empty.
     pub id_token_hint: String,
     /// True if the person must see no page (`prompt=none`).
     pub is_silent: bool,
-    /// The least strength that the application accepts.
+    /// The minimum authentication strength that the application accepts (`acr_values`), such as a second factor.
     pub strength: Strength,
 }
 
 impl Parameters {
-    /// Checks the parameters, after the application and its redirect URL. The inner error is for the application.
+    /// Validates the parameters. The caller must already have checked the application and its redirect URL.
+    ///
+    /// The inner `Err` is an OAuth error, which is sent to the application's redirect URL.
     pub(super) async fn read(
         identity: &Identity,
         request: AuthoriseRequest,
         client: &Client,
         is_device_grant: bool,
     ) -> Result<Result<Self, AuthorisationError>, Error> {
-        // The device grant issues no code that somebody could intercept.
+        // PKCE protects a code on its way through the browser. The device grant sends no code that way.
         let needs_pkce = client.application.public && !is_device_grant;
         if !client.lists_apis() {
             return Ok(Self::parse(request, client, needs_pkce, Vec::new(), Vec::new()));
@@ -80,7 +83,7 @@ impl Parameters {
         Ok(Self::parse(request, client, needs_pkce, apis, permissions))
     }
 
-    /// `apis` and `permissions` are those that the request names.
+    /// Does the checks that need no lookup. [`Self::read`] has already found the requested `apis` and `permissions`.
     fn parse(
         request: AuthoriseRequest,
         client: &Client,
@@ -129,9 +132,10 @@ impl Parameters {
             _ => None,
         };
         let scope = with_permissions(&select(&scope, allowed), &permissions);
-        // A sign-in through access to one API must not reach any other API, including Usher's own.
+        // A person who is admitted through their access to one API gets tokens only for that API. So remove the scopes
+        // for Usher's own API.
         let scope = if access_api.is_some() { without_api(&scope) } else { scope };
-        // An application can use Usher's API only in one organisation, so it needs one for that.
+        // A token for Usher's API is always limited to one organisation.
         let is_for_one =
             application.organisation_needed || !organisation_id.is_empty() || uses_api(&scope);
         Ok(Self {
@@ -157,15 +161,15 @@ impl Parameters {
         })
     }
 
-    /// Returns a page for the person. If they must see no page, the application gets this error.
+    /// Returns `page` as the next step. With `prompt=none` no page may be shown, so this returns the error instead.
     pub(super) fn ask(&self, page: Next, error: &str, description: &str) -> Next {
         if self.is_silent { self.refuse(error, description) } else { page }
     }
 
-    /// Returns this error for the application.
+    /// Returns an OAuth error for the application as the next step.
     ///
-    /// If the application names a person and uses `prompt=none`, every error becomes `login_required`. Otherwise any
-    /// site could identify its visitor by naming one person after another.
+    /// With `prompt=none` and a `sub` in `claims`, every error becomes `login_required`. Otherwise a site could try one
+    /// `sub` after another, and recognise its visitor by the different error.
     pub(super) fn refuse(&self, error: &str, description: &str) -> Next {
         Next::Error(match self.is_silent && self.subject.is_some() {
             true => refusal("login_required", "the person must sign in"),
@@ -174,7 +178,7 @@ impl Parameters {
     }
 }
 
-/// Returns the first mistake in a request: the error for the application and its description.
+/// Returns the OAuth error code and the description of the first mistake in a request.
 fn find_violation(
     request: &AuthoriseRequest,
     needs_pkce: bool,
@@ -208,7 +212,7 @@ fn find_violation(
     Some((error, description))
 }
 
-/// Returns an error for the application. The description is in ASCII, without quotation marks and backslashes
+/// Builds an OAuth error for the application. The description must be ASCII, without quotation marks or backslashes
 /// (RFC 6749, 4.1.2.1).
 pub(super) fn refusal(error: &str, description: &str) -> AuthorisationError {
     AuthorisationError { error: error.to_owned(), description: description.to_owned() }

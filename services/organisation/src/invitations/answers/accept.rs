@@ -29,17 +29,19 @@ use crate::{
 
 /// Accepts an invitation. The invitee is a member when this call returns.
 ///
-/// If the organisation or one above it requires an approval, an access request is created instead. Accepting
-/// twice has the same effect as accepting once.
+/// If the organisation, or one above it, requires an approval, an access request is created instead. Accepting twice
+/// has the same effect as accepting once.
 ///
-/// Only the invitee can accept, signed in with the account that was invited. The offer is evaluated at this moment
-/// ([`acceptance::evaluate`]): old invitations of an inviter who has left or lost the right let nobody in. The session
-/// must have proved the second factor that the organisation wants. If the organisation refuses password accounts, the
-/// account may have to be linked to a directory ([`needs_directory`]).
+/// These rules apply:
 ///
-/// A caller who does not send the link must still own the invited address ([`require_mailbox`]).
+/// - The caller must be signed in with the account that was invited.
+/// - A caller who does not send the link's token must still own the invited address ([`require_mailbox`]).
+/// - The offer must still be valid now ([`acceptance::evaluate`]). For example, the inviter must still be allowed to
+///   grant its roles.
+/// - If the organisation refuses password accounts, the invitee may have to use SSO first ([`needs_directory`]).
+/// - If the organisation requires a second factor, the caller's session must have proved one.
 ///
-/// Events: `organisation.invitation.settled.v1`, and those of joining.
+/// Publishes `organisation.invitation.settled.v1`, and the events about the new membership or roles.
 pub(crate) async fn accept(
     service: &Organisations,
     call: &Call,
@@ -50,118 +52,126 @@ pub(crate) async fn accept(
     let CallerKind::Person { email, .. } = &call.kind else { return Err(Error::InviteeRequired) };
 
     let database = service.database.read();
-    let offered = invitation::Entity::find_by_id(id).one(database).await?;
-    let offered = offered.ok_or(Error::InvitationNotFound)?;
-    let sign_in = sign_in_policy::at(database, offered.organisation_id).await?;
+    // Read the invitation without a lock first, to find out what must be fetched and locked.
+    let unlocked = invitation::Entity::find_by_id(id).one(database).await?;
+    let unlocked = unlocked.ok_or(Error::InvitationNotFound)?;
+    let sign_in_policy = sign_in_policy::at(database, unlocked.organisation_id).await?;
     let needs_account =
-        sign_in.refuses_password_accounts() || !is_link(service, &link_token, &offered);
-    // The address in the access token may be out of date, so the account is fetched from the identity service. This
-    // remote call must come before the transaction begins.
-    let account = match needs_account && offered.state == State::Pending {
+        sign_in_policy.refuses_password_accounts() || !is_link(service, &link_token, &unlocked);
+    // The address in the access token may be out of date, so fetch the account from the identity service. Do that
+    // before the transaction begins, so that no lock is held during a remote call.
+    let account = match needs_account && unlocked.state == State::Pending {
         true => Some(account_of_invitee(service, call.subject).await?),
         false => None,
     };
 
     let change = service.begin(call).await?;
-    join_links::lock(&change, offered.join_link_id).await?;
-    let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
+    join_links::lock(&change, unlocked.join_link_id).await?;
+    let open_invitations = lock_offered(&change, call.subject, unlocked.organisation_id).await?;
     // Mark the invitation as accepted first. If a check below fails, the transaction is rolled back.
     let accepted = settlement::end(&change, id, Settlement::AcceptedBy(call.subject)).await?;
-    let Some(mut found) = accepted else {
-        let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
-        let found = found.ok_or(Error::InvitationNotFound)?;
-        require_invitee(service, &change, call, &found).await?;
-        let state = found.state_at(change.now);
+    let Some(mut accepted) = accepted else {
+        // The invitation is not pending, or is for somebody else. Succeed only if this caller has already accepted it.
+        let current = invitation::Entity::find_by_id(id).one(change.connection()).await?;
+        let current = current.ok_or(Error::InvitationNotFound)?;
+        require_invitee(service, &change, call, &current).await?;
+        let state = current.state_at(change.now);
         if state != State::Accepted {
             return Err(Error::NotPending(state));
         }
-        return finish(service, change, found).await;
+        return finish(service, change, current).await;
     };
-    call.set_organisation(found.organisation_id);
-    join_links::expire_if_full(&change, found.join_link_id).await?;
-    require_mailbox(service, &change, &found, &link_token, account.as_ref()).await?;
+    call.set_organisation(accepted.organisation_id);
+    join_links::expire_if_full(&change, accepted.join_link_id).await?;
+    require_mailbox(service, &change, &accepted, &link_token, account.as_ref()).await?;
     // Lock the inviter's rights, so that the inviter cannot be demoted between the check and the commit.
     let inviter =
-        membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
+        membership::lock_rights(&change, accepted.inviter_id, accepted.organisation_id, change.now)
             .await?;
     let Acceptance { offer, needs_approval, is_first_owner } =
-        evaluate(&change, &found, &inviter).await?;
-    // A join link must not restore a membership or role that the invitee has lost. This was checked when the link was
-    // used, but the invitee or their rights may have changed since.
-    join_links::require_no_return(&change, &found, change.now).await?;
-    // The invited address was checked with the invitation, but the person may have another one by now.
+        evaluate(&change, &accepted, &inviter).await?;
+    // A join link is a shared link with which people request their own invitation. It must not give back a membership
+    // or role that the invitee has lost. That was checked when they used the link, but may have changed since.
+    join_links::require_no_return(&change, &accepted, change.now).await?;
+    // The account's address may have changed since the invitation. The policy must allow the new address, too.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
-    if email != found.email {
-        let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
+    if email != accepted.email {
+        let policy = organisation::invitation_policy(&change, accepted.organisation_id).await?;
         offers::require_address(&change, &policy, email).await?;
     }
-    if sign_in.refuses_password_accounts()
+    if sign_in_policy.refuses_password_accounts()
         && let Some(account) = &account
-        && needs_directory(&change, &found, account).await?
+        && needs_directory(&change, &accepted, account).await?
     {
         return Err(Error::DirectoryRequired);
     }
-    call.require_strength(sign_in.strength())?;
+    call.require_strength(sign_in_policy.strength())?;
     people::remember_caller(&change, call).await?;
     if needs_approval {
-        found.access_request_id =
-            approval_required::request_approval(service, &change, &found, &offer.roles).await?;
+        accepted.access_request_id =
+            approval_required::request_approval(service, &change, &accepted, &offer.roles).await?;
     }
-    if found.access_request_id.is_none() {
+    if accepted.access_request_id.is_none() {
         let grantor = match is_first_owner {
             true => Grantor::of_first_owner(),
-            false => grantor_of(&found, &inviter),
+            false => grantor_of(&accepted, &inviter),
         };
-        fulfil_invitation(&change, &found, &grantor, offer, locked).await?;
+        fulfil_invitation(&change, &accepted, &grantor, offer, open_invitations).await?;
     }
-    finish(service, change, found).await
+    finish(service, change, accepted).await
 }
 
-/// Commits, and returns the invitation and the page of the application.
+/// Commits. The response has the invitation, and the URL to which the invitee is sent next.
 async fn finish(
     service: &Organisations,
     change: Change<'_>,
-    found: invitation::Model,
+    accepted: invitation::Model,
 ) -> Result<AcceptInvitationResponse, Error> {
     let now = change.now;
-    let redirect_url = redirect_url::find(service, &change, &found, now).await?;
+    let redirect_url = redirect_url::find(service, &change, &accepted, now).await?;
     let organisation =
-        organisation::Entity::find_by_id(found.organisation_id).one(change.connection()).await?;
+        organisation::Entity::find_by_id(accepted.organisation_id).one(change.connection()).await?;
     let answer = AcceptInvitationResponse {
-        invitation: Some(for_invitee(found.into_proto(now))),
+        invitation: Some(for_invitee(accepted.into_proto(now))),
         redirect_url,
         organisation_display_name: organisation.map(|it| it.display_name).unwrap_or_default(),
     };
     change.commit(answer).await
 }
 
-/// Returns true if the invitee must first sign in at their directory, where password accounts are refused.
+/// Returns true if the invitee must sign in through their directory (SSO) before they can accept.
 ///
-/// That is the case if the account is not linked to a directory, its address's domain has a directory, and its password
-/// is known to date from the time of the invitation or later. An older password is accepted. A newer password is not,
-/// because the invitee could have bypassed the rule by signing up, or by enrolling through another organisation's
-/// invitation.
+/// Call this only for an organisation that refuses password accounts.
 async fn needs_directory(
     connection: &db::Connection,
-    offered: &invitation::Model,
+    accepted: &invitation::Model,
     account: &Account,
 ) -> Result<bool, Error> {
-    if account.is_linked || account.password_since.is_none_or(|since| since < offered.created_at) {
+    // The account already signs in through a directory.
+    if account.is_linked {
         return Ok(false);
     }
+    // A password from before the invitation is tolerated. A newer one is not. Otherwise the invitee could avoid SSO by
+    // signing up, or by enrolling through another organisation's invitation.
+    let has_new_password = account.password_since.is_some_and(|since| since >= accepted.created_at);
+    if !has_new_password {
+        return Ok(false);
+    }
+    // SSO is possible only if a directory serves the domain of the address.
     let domain = account.email.rsplit('@').next().unwrap_or_default();
     Ok(directory::has_domain(connection, domain).await?)
 }
 
-/// Evaluates the offer as if it were still pending, for an inviter with these rights.
+/// Runs [`acceptance::evaluate`] for one invitation. `inviter` holds the inviter's rights.
 async fn evaluate(
     change: &Change<'_>,
-    found: &invitation::Model,
+    accepted: &invitation::Model,
     inviter: &Rights,
 ) -> Result<Acceptance, Error> {
-    let offered = [invitation::Model { state: State::Pending, ..found.clone() }];
+    // This transaction has already marked the invitation as accepted, but only a pending one passes the evaluation.
+    let offered = [invitation::Model { state: State::Pending, ..accepted.clone() }];
     let inviters =
-        InviterRights::from([((found.inviter_id, found.organisation_id), inviter.clone())]);
+        InviterRights::from([((accepted.inviter_id, accepted.organisation_id), inviter.clone())]);
     let evaluated = acceptance::evaluate(change, &offered, &inviters, change.now).await?.pop();
     evaluated.unwrap_or(Err(Error::InvitationNotFound))
 }

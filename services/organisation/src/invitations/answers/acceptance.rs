@@ -1,5 +1,4 @@
-//! Decides if an offer can be accepted now. The link's page, the lists and the acceptance itself all use this
-//! answer.
+//! Decides if an invitation can be accepted now. Accepting, the link's page and the lists of invitations all use this.
 
 pub(crate) mod inviter_recheck;
 
@@ -38,17 +37,17 @@ use crate::{
 
 /// The result of accepting an offer.
 pub(crate) struct Acceptance {
+    /// The roles, application access and attributes that the invitee gets.
     pub offer: Holding,
     pub needs_approval: bool,
-    /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
+    /// True for the first owner of a newly onboarded root. The inviter then needs no rights, and nobody must approve.
     pub is_first_owner: bool,
 }
 
 /// The rights of inviters, by inviter and organisation.
 pub(crate) type InviterRights = HashMap<(Uuid, Uuid), Rights>;
 
-/// The data needed to evaluate all offers of a call. Loading it takes the same number of queries for one
-/// offer or a hundred.
+/// The data needed to evaluate invitations. Loading it takes the same number of queries for one or for a hundred.
 struct AcceptanceContext {
     /// Each organisation with all organisations above it, the nearest first.
     chains: HashMap<Uuid, Vec<organisation::Model>>,
@@ -58,26 +57,27 @@ struct AcceptanceContext {
     /// The applications that are offered, by organisation and application.
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
     default_roles: HashMap<Uuid, role::Model>,
-    /// The roles in applications that the offers name.
+    /// The application roles that the invitations offer.
     application_roles: role::ByPlace,
-    /// The invitations of first owners.
+    /// The ids of the invitations that are for the first owner of a root.
     first_owners: Vec<Uuid>,
     /// The inviters that are disabled or deleted service accounts.
     stopped_inviters: Vec<Uuid>,
     join_links: Origins,
 }
 
-/// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
+/// Returns for each invitation what accepting it would grant now, or the error that prevents accepting it.
 ///
-/// An offer can be accepted if all of this is true:
+/// An invitation can be accepted if all of this is true:
 ///
 /// - The invitation is pending.
-/// - The organisation is not archived or suspended, and still allows the invited address.
+/// - The organisation is not archived or suspended, and its policy still allows the invited address.
 /// - The invitee is not a suspended member.
-/// - The roles exist. If the invitation is from a join link, none is administrative, and the link has a use left.
-/// - The inviter is no disabled or deleted service account.
-/// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no such right,
-///   but their roles in an application must still be invitable.
+/// - The offered roles still exist.
+/// - The inviter is not a disabled or deleted service account.
+/// - The inviter may still grant the whole offer, for as long as the membership will last. For a root's first owner,
+///   the inviter's rights do not matter, but the offered application roles must be invitable.
+/// - If the invitation comes from a join link, the link has a use left, and no offered role is administrative.
 pub(crate) async fn evaluate(
     connection: &db::Connection,
     offers: &[Model],
@@ -93,8 +93,8 @@ pub(crate) async fn evaluate(
     Ok(offers.iter().map(decide).collect())
 }
 
-/// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
-/// its acceptance, if there is one. With a call, each also says what its caller may do.
+/// Converts invitations to their API form. Adds the names of the roles, and the reason if an invitation cannot be
+/// accepted. If `call` is given, also adds whether the caller may update, resend or revoke each invitation.
 pub(crate) async fn build_protos(
     service: &Organisations,
     connection: &db::Connection,
@@ -135,13 +135,15 @@ pub(crate) async fn build_protos(
     let mut pairs = BTreeSet::new();
     for offer in &open {
         pairs.insert((offer.inviter_id, offer.organisation_id));
-        pairs.extend(call.map(|call| (call.subject, offer.organisation_id)));
+        if let Some(call) = call {
+            pairs.insert((call.subject, offer.organisation_id));
+        }
     }
     let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     let context = AcceptanceContext::read(connection, &open).await?;
-    let places = Vec::from_iter(open.iter().map(|offer| offer.organisation_id));
+    let organisations = Vec::from_iter(open.iter().map(|offer| offer.organisation_id));
     let bounds = match call {
-        Some(call) => call.bounds(connection, &places).await?,
+        Some(call) => call.bounds(connection, &organisations).await?,
         None => Bounds::Everywhere,
     };
     for (id, invitation) in ids.iter().zip(&mut invitations) {
@@ -152,11 +154,11 @@ pub(crate) async fn build_protos(
             let held = rights_of(call.subject).unwrap_or_default();
             (call, bounds.usable(held, offer.organisation_id))
         });
-        let mut is_mere_inviter = false;
+        let mut sees_only_own = false;
         if let Some((call, rights)) = &caller {
             let is_own = inviters_own::applies(call, rights, offer.inviter_id);
             invitation.may_revoke = is_own || rights.allow(Permission::InvitationsRevoke);
-            is_mere_inviter = is_own && !rights.allow(Permission::InvitationsRead);
+            sees_only_own = is_own && !rights.allow(Permission::InvitationsRead);
         }
         if let Some(role) = context.assigned_role(offer) {
             invitation.assigned_role_display_name.clone_from(&role.display_name);
@@ -169,8 +171,9 @@ pub(crate) async fn build_protos(
                     invitation.approval_required = needs_approval
                         && !is_first_approver(connection, offer, &roles, now).await?;
                 }
-                // Inviting a colleague must not reveal their suspension.
-                Err(Error::MembershipSuspended) if is_mere_inviter => {
+                // A caller who can see only their own invitations must not learn that the invitee is suspended. So
+                // report the invitation as acceptable, as the `Ok` arm does.
+                Err(Error::MembershipSuspended) if sees_only_own => {
                     let mut chain =
                         context.chains.get(&offer.organisation_id).into_iter().flatten();
                     invitation.approval_required = chain.any(|node| node.approval_required);
@@ -183,10 +186,12 @@ pub(crate) async fn build_protos(
                 }
             }
         }
-        let stays_unauthorised = |call: &Call| {
-            offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none()
-        };
-        if let Some((call, rights)) = caller.filter(|(call, _)| !stays_unauthorised(call)) {
+        let Some((call, rights)) = caller else { continue };
+        // Updating or resending normally makes the caller the inviter. But somebody who invited themselves stays the
+        // inviter. If that person may no longer grant the offer, neither action would help.
+        let is_beyond_repair =
+            offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none();
+        if !is_beyond_repair {
             context.add_allowed(invitation, offer, call, &rights);
             invitation.may_reissue &=
                 offer.join_link_id.is_none_or(|id| !context.join_links.has_ended(id, now));
@@ -195,9 +200,7 @@ pub(crate) async fn build_protos(
     Ok(invitations)
 }
 
-/// Removes the callback URL and the source id, which are only for the inviting application.
-///
-/// Use it for answers to the invitee, and to anyone who has the link.
+/// Removes the fields that only the inviting application may see. Use it for the invitee, and anyone who has the link.
 pub(crate) fn for_invitee(invitation: proto::Invitation) -> proto::Invitation {
     proto::Invitation { callback_url: String::new(), source_id: String::new(), ..invitation }
 }
@@ -249,7 +252,7 @@ impl AcceptanceContext {
         Ok(context)
     }
 
-    /// Loads the applications, and the default roles of those that are assigned on invitation.
+    /// Loads the offered applications. For those that grant their default role to invitees, also loads that role.
     async fn read_applications(
         &mut self,
         connection: &db::Connection,
@@ -291,12 +294,12 @@ impl AcceptanceContext {
             return Err(Error::ApplicationUnavailable);
         }
         let is_first_owner = self.first_owners.contains(&offer.id);
-        let rights = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
-        self.join_links.require_to_accept(offer, &rights.roles)?;
+        let granted = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        self.join_links.require_to_accept(offer, &granted.roles)?;
         let needs_approval =
             (policy.approval_required() || offer.needs_approval) && !is_first_owner;
-        let offer = Holding { attributes: offer.attributes(), ..rights };
-        Ok(Acceptance { offer, needs_approval, is_first_owner })
+        let granted = Holding { attributes: offer.attributes(), ..granted };
+        Ok(Acceptance { offer: granted, needs_approval, is_first_owner })
     }
 
     /// Returns the invitee's membership, unless it has ended.
@@ -305,7 +308,7 @@ impl AcceptanceContext {
         member.filter(|it| it.expires_at.is_none_or(|end| end > now))
     }
 
-    /// Returns the default role of the application, if the invitee gets it because the offer names none.
+    /// Returns the application's default role, if the invitee gets it because the offer names no application role.
     fn assigned_role(&self, offer: &Model) -> Option<&role::Model> {
         let id = offer.application_id.filter(|_| offer.application_roles.is_empty())?;
         let usable = self.applications.get(&(offer.organisation_id, id))?;
@@ -341,7 +344,7 @@ impl AcceptanceContext {
         let until = offer.membership_expires_at;
         let grantor = call.grantor(rights, offer.invitee_id);
         let may_offer_attributes = grantor.require_to_offer_attributes(&offer.attributes()).is_ok();
-        // An update can remove the application from the offer, so `may_update` ignores the application's roles.
+        // The caller need not be able to grant the application roles, because an update can remove the application.
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
             && may_offer_attributes
@@ -353,7 +356,7 @@ impl AcceptanceContext {
         let may_offer = (is_own || rights.allow(Permission::InvitationsReissue))
             && may_offer_attributes
             && resolved.authorise(&grantor, until).is_ok();
-        // A new link would meet the same obstacle.
+        // Resending does not help in these cases: the new link could not be accepted either.
         let is_futile = matches!(
             invitation.diagnosis(),
             DiagnosisReason::DomainNotAllowed
@@ -364,8 +367,8 @@ impl AcceptanceContext {
             !offer.email.is_empty() && !is_futile && (is_onboarding || may_offer);
     }
 
-    /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no longer exists,
-    /// or if the offer names roles in an application that the organisation can no longer use.
+    /// Looks up the roles and the application of an offer. Returns `None` if one of the roles no longer exists, or if
+    /// the offer has roles in an application that the organisation can no longer use.
     fn resolve(&self, offer: &Model, chain: &[organisation::Model]) -> Option<ResolvedOffer> {
         let root = chain.last()?.id;
         let role = |key: &str| {
@@ -374,17 +377,16 @@ impl AcceptanceContext {
                 role.folded_key.eq_ignore_ascii_case(key)
                     && built_in.is_none_or(|built_in| built_in.can_be_given(root == PLATFORM))
             });
-            // A role of the root takes the place of a built-in one.
+            // If a custom role of the root has the same key as a built-in role, the custom role wins.
             let own = named.clone().find(|it| it.owner_id == root);
             own.or_else(|| named.find(|it| BuiltIn::of(it.id).is_some())).map(|it| it.role())
         };
         let roles: Option<Roles> = offer.roles.split_whitespace().map(role).collect();
-        let place = (offer.organisation_id, offer.application_id.unwrap_or_default());
-        let application = self.applications.get(&place).cloned();
+        let key = (offer.organisation_id, offer.application_id.unwrap_or_default());
+        let application = self.applications.get(&key).cloned();
         let access = match offer.application_roles.as_str() {
             "" => self.assigned_role(offer).into_iter().map(|it| it.role()).collect(),
-            // An earlier release left the application roles in place when the application was removed from an offer.
-            // Such rows may still exist, so ignore their leftover roles.
+            // An earlier release could store application roles without an application. Ignore such leftover roles.
             _ if offer.application_id.is_none() => Roles::default(),
             keys => self
                 .application_roles

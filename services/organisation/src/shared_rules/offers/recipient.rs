@@ -17,41 +17,48 @@ use crate::{
 pub(crate) struct Recipient {
     pub subject: Uuid,
     pub organisation: Uuid,
-    /// True if existing access to an application stays as it is: the offer then adds no role in that application.
+    /// If true, and the person already has access to an offered application, they get no further role in it.
     pub keeps_access: bool,
 }
 
 /// Gives an invitee what an invitation offers.
 ///
-/// A new member gets the roles for the period that the invitation states, and the invitation's attributes. An existing
-/// member keeps their attributes and roles, and normally their validity period. The exception is a membership whose
-/// roles all come from groups: if the offer adds anything, the membership ends no later than the offer does.
+/// A new member gets the invitation's roles, attributes and validity period. An existing member gets the roles in
+/// addition to their own, and keeps their attributes and validity period.
 ///
-/// The invitee gets the application roles that the invitation names. If the invitation names none, an invitee without
-/// access gets the application's default role, provided that the application has `assign_on_invite`.
+/// A member whose roles all come from SCIM groups is an exception: the new roles must not last longer than offered. So
+/// the membership then ends with the invitation's `membership_expires_at`, if that is earlier ([`Holding::accepting`]).
+///
+/// The invitee also gets the application roles that the invitation names. If it names none, an invitee without access
+/// gets the application's default role, provided that the application has `assign_on_invite`.
+///
+/// `open_invitations` are the invitee's pending and expired invitations to this organisation, which the caller has
+/// locked. Those that the grant makes unnecessary are closed.
 pub(crate) async fn fulfil_invitation(
     change: &Change<'_>,
-    found: &invitation::Model,
+    accepted: &invitation::Model,
     grantor: &Grantor<'_>,
     offer: Holding,
-    offered: Offered,
+    open_invitations: Offered,
 ) -> Result<(), Error> {
-    let subject = found.invitee_id;
-    let organisation = found.organisation_id;
-    let keeps_access = found.application_roles.is_empty();
+    let subject = accepted.invitee_id;
+    let organisation = accepted.organisation_id;
+    let keeps_access = accepted.application_roles.is_empty();
     let invitee = Recipient { subject, organisation, keeps_access };
-    let offer =
-        Holding { validity: found.validity(), attributes: found.member_attributes(), ..offer };
-    invitee
-        .give(change, grantor, offer, Cause::Invitation(found.id, offered.without(found.id)))
-        .await
+    let offer = Holding {
+        validity: accepted.validity(),
+        attributes: accepted.member_attributes(),
+        ..offer
+    };
+    let other_invitations = open_invitations.without(accepted.id);
+    invitee.give(change, grantor, offer, Cause::Invitation(accepted.id, other_invitations)).await
 }
 
 impl Recipient {
     /// Grants an offer to the person.
     ///
-    /// A member gets it in addition ([`Grantor::extend`]). Anybody else becomes a member for the time of the offer. An
-    /// ended membership is replaced by a new one without the old rights.
+    /// A member gets the offer in addition to what they have ([`Grantor::extend`]). Anybody else becomes a member for
+    /// the offer's validity period. An expired membership is replaced by a new one, without the old roles.
     pub(crate) async fn give(
         &self,
         change: &Change<'_>,
@@ -63,9 +70,10 @@ impl Recipient {
         if member.is_none() {
             let new = change.new_member(self.subject, self.organisation);
             match change.write(&grantor.admit(new, offer.clone())?).await {
-                // Another call has just created the membership.
+                Ok(difference) => return Ok(consequences::apply(change, difference, cause).await?),
+                // A concurrent call has just created the membership, so add the offer to that one.
                 Err(Error::AlreadyMember { .. }) => member = self.lock(change).await?,
-                difference => return Ok(consequences::apply(change, difference?, cause).await?),
+                Err(error) => return Err(error),
             }
         }
         let member = member.ok_or(Error::EtagMismatch)?;
@@ -74,8 +82,8 @@ impl Recipient {
         }
         let difference = change.write(&grantor.extend(&member, &offer, change.now)?).await?;
         let before = member.holding();
-        // A membership whose roles all come from groups takes on the offer's expiry date. That must not leave the
-        // organisation without a permanent owner.
+        // If all of the member's roles came from groups, the membership now expires with the offer. Refuse that if it
+        // would leave the organisation without a permanent owner.
         if before.rests_on_groups()
             && offer.validity.expires_at.is_some()
             && !last_owner::lock_and_check_owner(change, member.row(), &before.roles, change.now)
@@ -83,13 +91,14 @@ impl Recipient {
         {
             return Err(Error::LastOwner);
         }
+        // A member who was added without being asked agrees to the membership by accepting an invitation.
         if member.row().lacks_consent && matches!(cause, Cause::Invitation(..)) {
             bookkeeping::note_consent(change, member.row()).await?;
         }
         Ok(consequences::apply(change, difference, cause).await?)
     }
 
-    /// Locks the person's membership. One that has ended is deleted.
+    /// Locks and returns the person's membership. An expired membership is deleted, and `None` is returned.
     async fn lock(&self, change: &Change<'_>) -> Result<Option<Member>, DbErr> {
         match Member::lock(change, self.subject, self.organisation).await? {
             Some(ended) if ended.row().expires_at.is_some_and(|end| end <= change.now) => {

@@ -155,7 +155,10 @@ fn first_sentence(doc: &str) -> String {
 /// Returns two cells for `RateLimit::new(name, maximum, window, outage)`.
 fn rate_limit(call: &str) -> (String, &'static str) {
     let arguments: Vec<_> = call.trim_end_matches(')').split(',').map(str::trim).collect();
-    let window = arguments[2].trim_start_matches("RateLimit::").to_lowercase();
+    let window = match arguments[2].strip_prefix("RateLimit::") {
+        Some(name) => name.to_lowercase(),
+        None => show("", arguments[2]).expect("a window in seconds"),
+    };
     let outage = if arguments[3] == "Refuse" { "Refuses" } else { "Counts in each process" };
     (format!("{} per {window}", grouped(evaluate(arguments[1]).expect("a number"))), outage)
 }
