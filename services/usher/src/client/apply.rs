@@ -186,7 +186,7 @@ impl Applier {
             );
         }
         if !is_dry_run {
-            remote.reconcile(file, &mut plan).await?;
+            remote.reconcile(file, &mut plan, keeps_going).await?;
         }
         if output == Output::Json {
             json(out, &serde_json::json!({ "resources": plan.steps }))?;

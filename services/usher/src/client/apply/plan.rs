@@ -64,6 +64,19 @@ impl Step {
     pub fn is_work(&self) -> bool {
         matches!(self.action, Action::Create | Action::Adopt) || !self.changes.is_empty()
     }
+
+    /// Marks a planned step as skipped, and prints its warning.
+    pub fn skip(&mut self, reason: &str) {
+        self.action = Action::Skip;
+        self.changes.clear();
+        self.note = Some(reason.to_owned());
+        self.warn();
+    }
+
+    fn warn(&self) {
+        let reason = self.note.as_deref().unwrap_or_default();
+        eprintln!("usher: warning: {} is skipped: {reason}", self.name);
+    }
 }
 
 #[derive(Serialize)]
@@ -86,9 +99,7 @@ impl Plan {
 
     /// Prints a warning for each skipped entry to the standard error.
     pub fn warn(&self) {
-        for Step { name, note, .. } in self.steps.iter().filter(|it| it.action == Action::Skip) {
-            eprintln!("usher: warning: {name} is skipped: {}", note.as_deref().unwrap_or_default());
-        }
+        self.steps.iter().filter(|step| step.action == Action::Skip).for_each(Step::warn);
     }
 
     pub fn print(&self, out: Out<'_>) -> io::Result<()> {

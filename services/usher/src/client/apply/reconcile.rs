@@ -17,6 +17,7 @@ use super::{
     message::{resources, text},
     plan::{Action, Plan},
     remote::{Remote, describe, has_code, has_reason},
+    skipped::SUSPENDED,
 };
 
 /// Internal: attempts at one step of `usher apply` while something else changes the same resource.
@@ -24,7 +25,14 @@ const MAX_ATTEMPTS: u32 = 10;
 
 impl Remote {
     /// Takes the steps of a plan, and adds the identifiers of new resources to it. Stops at the first that fails.
-    pub async fn reconcile(&mut self, file: &File, plan: &mut Plan) -> anyhow::Result<()> {
+    ///
+    /// With `keeps_going`, it skips a change that a suspended root refuses.
+    pub async fn reconcile(
+        &mut self,
+        file: &File,
+        plan: &mut Plan,
+        keeps_going: bool,
+    ) -> anyhow::Result<()> {
         let steps = file.entries.iter().zip(&mut plan.steps);
         let (skipped, mut steps): (Vec<_>, Vec<_>) =
             steps.filter(|(_, it)| it.is_work()).partition(|(_, it)| it.action == Action::Skip);
@@ -42,8 +50,12 @@ impl Remote {
             self.find_or_create(entry).await.map_err(|error| stopped(file, entry, error))?;
         }
         for (entry, step) in &mut steps {
-            let id = self.converge(entry).await.map_err(|error| stopped(file, entry, error))?;
-            step.id = Some(id).filter(|it| !it.is_empty());
+            let suspended = [Reason::Organisation(ErrorReason::OrganisationSuspended)];
+            match self.converge(entry).await {
+                Ok(id) => step.id = Some(id).filter(|id| !id.is_empty()),
+                Err(error) if keeps_going && has_reason(&error, &suspended) => step.skip(SUSPENDED),
+                Err(error) => return Err(stopped(file, entry, error)),
+            }
         }
         Ok(())
     }

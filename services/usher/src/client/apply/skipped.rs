@@ -1,20 +1,20 @@
 //! Finds the entries that cannot be applied, because somebody has deleted, archived, moved or taken something.
 //!
-//! A suspended root is skipped only if it lacks something, because its settings can still be changed.
+//! In a suspended root, the plan skips only what is missing. A change is tried, because only the service knows
+//! whether it gives a new right: a demotion works there.
 
 use std::collections::BTreeMap;
 
 use api::organisation::v1::{ErrorReason, Organisation, UpdateOrganisationRequest};
-use prost_reflect::{DynamicMessage, Value};
 use prost_types::FieldMask;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 use usher_client::Reason;
 
 use super::{
-    file::{Entry, File, Given, Setting},
+    file::{Entry, File, Given},
     kind::Kind,
-    message::{get, text},
+    message::text,
     remote::{Remote, has_reason},
 };
 use crate::client::plain;
@@ -22,7 +22,7 @@ use crate::client::plain;
 /// The reason why an entry whose key has outlived its resource cannot be applied.
 pub(super) const DELETED: &str = "it was deleted with its root; remove it from the file";
 
-const SUSPENDED: &str = "it is suspended, and lacks something that the file declares; resume it";
+pub(super) const SUSPENDED: &str = "its root is suspended; resume that";
 
 const DEFAULT_APPLICATION: &str = "invitation_policy.default_application_id";
 
@@ -31,10 +31,13 @@ impl Remote {
     pub async fn skipped(&mut self, file: &File) -> anyhow::Result<BTreeMap<String, String>> {
         let mut skipped = BTreeMap::new();
         for entry in &file.entries {
-            if let Some(reason) = self.own_reason(entry).await?
-                && (reason != SUSPENDED || self.needs_grant(file, entry).await?)
-            {
-                skipped.insert(entry.name.clone(), reason.to_owned());
+            match self.own_reason(entry).await? {
+                Some(SUSPENDED) => {
+                    let missing = self.missing_in(file, entry).await?;
+                    skipped.extend(missing.into_iter().map(|name| (name, SUSPENDED.to_owned())));
+                }
+                Some(reason) => drop(skipped.insert(entry.name.clone(), reason.to_owned())),
+                None => {}
             }
         }
         self.skip_dependants(file, &mut skipped);
@@ -67,31 +70,31 @@ impl Remote {
         Ok(skipped)
     }
 
-    /// Returns true if something in an organisation is missing, or lacks a right that the file gives.
-    async fn needs_grant(&mut self, file: &File, organisation: &Entry) -> anyhow::Result<bool> {
+    /// Returns the names of the entries in a suspended organisation that do not exist, and cannot be created there.
+    async fn missing_in(
+        &mut self,
+        file: &File,
+        organisation: &Entry,
+    ) -> anyhow::Result<Vec<String>> {
         let mut inside = BTreeMap::from([(organisation.name.clone(), String::new())]);
         self.skip_dependants(file, &mut inside);
+        inside.remove(&organisation.name);
+        let mut missing = Vec::new();
         for entry in file.entries.iter().filter(|entry| inside.contains_key(&entry.name)) {
-            let needs_it = match entry.kind {
+            let is_missing = match entry.kind {
                 Kind::Booking | Kind::GroupMapping => false,
                 Kind::Role
                 | Kind::ApplicationRole
                 | Kind::Membership
                 | Kind::Access
-                | Kind::PersonAccess => match self.read(entry).await? {
-                    Some(current) => {
-                        let differing = self.compare(entry, &current).await?;
-                        differing.iter().any(|setting| adds(setting, &current))
-                    }
-                    None => true,
-                },
+                | Kind::PersonAccess => self.read(entry).await?.is_none(),
                 _ => self.id(entry.kind, entry.key()).is_none(),
             };
-            if needs_it {
-                return Ok(true);
+            if is_missing {
+                missing.push(entry.name.clone());
             }
         }
-        Ok(false)
+        Ok(missing)
     }
 
     /// Dry-runs an update of the organisation or its nearest existing ancestor: provisioning cannot list organisations.
@@ -206,18 +209,5 @@ impl Remote {
         }
         let membership = entry.name.rsplitn(3, '.').nth(2).filter(|_| entry.kind == Kind::Access);
         needed.into_iter().map(|it| it.name.as_str()).chain(membership).collect()
-    }
-}
-
-/// Returns true if a setting that differs turns something on, or adds to a list.
-fn adds(setting: &Setting, current: &DynamicMessage) -> bool {
-    let old = get(current, &setting.path).and_then(|(_, old)| old);
-    match &setting.given {
-        Given::Value(Value::Bool(is_on)) => *is_on,
-        Given::Value(Value::List(wanted)) => {
-            let held = old.as_ref().and_then(Value::as_list).unwrap_or_default();
-            wanted.iter().any(|item| !held.contains(item))
-        }
-        _ => false,
     }
 }

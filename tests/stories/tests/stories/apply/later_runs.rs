@@ -188,20 +188,31 @@ async fn a_deleted_role_or_a_move_stops_no_run_and_no_rotation() {
 async fn a_suspended_root_that_lacks_something_stops_no_run() {
     let platform = embedded().await;
     let owner = platform.owner().await;
-    let file = [MAPPING, BILLING].concat();
-    let pipeline = Pipeline::new(&platform, &file);
+    let as_admin = BILLING.replace("['user']", "['admin']");
+    let pipeline = Pipeline::new(&platform, &[MAPPING, &as_admin].concat());
     let ids = pipeline.ids().await;
     let acme = format!("/api/organisations/{}", ids["organisations.acme"]);
+    let member = format!("{acme}/members/{}", ids["service_accounts.billing"]);
+    let warning = "service_accounts.billing.memberships.acme is skipped: its root is suspended";
     owner.post(&format!("{acme}/suspend"), &json!({})).await.expect(200);
+    let file = [MAPPING, BILLING].concat();
     let file = file.replace("\"Wiki\"", "\"Handbook\"").replace("[\"orders.read\"]", "[]");
     pipeline.write(&file);
     let plan = pipeline.expect(0, &["--keep-going"]).await;
-    assert!(plan.contains("2 to change") && !plan.contains("skipped"), "{plan}");
+    assert!(plan.contains("3 to change") && !plan.contains("skipped"), "{plan}");
+    assert_eq!(owner.get(&member).await.expect(200)["roles"], json!(["user"]));
 
-    owner.delete(&format!("{acme}/members/{}", ids["service_accounts.billing"])).await.expect(204);
+    // A promotion is refused. It stops only a run without the option.
+    pipeline.write(&file.replace(BILLING, &as_admin));
+    pipeline.expect(1, &[]).await;
+    let plan = pipeline.expect(0, &["--keep-going"]).await;
+    assert!(plan.contains(warning), "{plan}");
+    assert_eq!(owner.get(&member).await.expect(200)["roles"], json!(["user"]));
+
+    owner.delete(&member).await.expect(204);
     pipeline.write(&format!("{file}[organisations.other]\ndisplay_name = 'Other'"));
     let plan = pipeline.expect(0, &["--keep-going"]).await;
-    assert!(plan.contains("warning: organisations.acme is skipped: it is suspended"), "{plan}");
+    assert!(plan.contains(warning), "{plan}");
     assert!(plan.contains("1 to create"), "{plan}");
 
     owner.post(&format!("{acme}/resume"), &json!({})).await.expect(200);
