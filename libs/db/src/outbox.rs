@@ -359,8 +359,12 @@ pub async fn stuck(database: &Database, page: &PageRequest) -> Result<Page<Model
 }
 
 /// Makes stuck events due now: one of them, or all if `id` is `None`. Returns how many there were.
+///
+/// An event whose next attempt has begun keeps its lease, or a second relay would publish it meanwhile.
 pub async fn retry(database: &Database, id: Option<Uuid>, now: Time) -> Result<u64, DbErr> {
-    let is_refused = Column::Attempts.gt(0).and(Column::AvailableAt.gt(now));
+    // Without `PLANNED_AT`, a refused event is from a release before 0.5.0, and the comparison gives null.
+    let is_unclaimed = Expr::expr(is_claimed()).is_not(Expr::Constant(true.into()));
+    let is_refused = Column::Attempts.gt(0).and(Column::AvailableAt.gt(now)).and(is_unclaimed);
     let update = reschedule(Column::Dead.is_not_null().or(is_refused), now)
         .col_expr(Column::Dead, Expr::value(Option::<String>::None))
         .apply_if(id, |update, id| update.filter(Column::Id.eq(id)));

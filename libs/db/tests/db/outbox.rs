@@ -173,6 +173,7 @@ async fn a_stuck_event_leaves_at_once_when_it_is_retried(test_infra: TestInfra) 
     assert_eq!(retry(None).await, 2);
     assert_eq!(claim(&database, clock.now()).await, [1, 2], "a relay has the third in hand");
     assert_eq!(outbox::backlog(&database).await.unwrap().dead, 0);
+    assert_eq!(retry(None).await, 0, "a relay has the refused event in hand, too");
 }
 
 async fn stuck_events_are_listed_in_pages_the_oldest_first(test_infra: TestInfra) {
