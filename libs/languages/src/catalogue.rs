@@ -100,6 +100,16 @@ impl Languages {
         exact
             .or_else(|| ancestors(tag).iter().find_map(|ancestor| self.nearest_below(ancestor)))
             .or_else(in_other_script)
+            .or_else(|| self.find_by_other_code(primary(tag)))
+    }
+
+    /// Finds a language that has two codes, and is installed under the other one.
+    fn find_by_other_code(&self, code: &str) -> Option<&Language> {
+        // Hebrew, Indonesian, Yiddish and Filipino. Java and older Android devices send the first code.
+        const PAIRS: [[&str; 2]; 4] = [["iw", "he"], ["in", "id"], ["ji", "yi"], ["tl", "fil"]];
+        let is_in = |pair: &[&str; 2], code: &str| pair.contains(&&*code.to_ascii_lowercase());
+        let pair = PAIRS.iter().find(|pair| is_in(pair, code))?;
+        self.all.iter().find(|language| is_in(pair, primary(language.tag())))
     }
 
     /// Finds the language of a tag, or returns the default.

@@ -126,6 +126,7 @@ fn script_and_region_find_the_nearest_language() {
         ("es-MX", "es-419>es-MX"),
         ("pt-BR pt-PT", "pt-AO>pt-PT pt>pt-BR"),
         ("sr sr-Latn", "sr-ME>sr-Latn sr-RS>sr"),
+        ("he fil in", "iw>he IW-il>he tl-PH>fil id>in"),
     ] {
         let files = Vec::from_iter(installed.split(' ').map(|tag| format!("{tag}/language.ftl")));
         let languages = load(&Vec::from_iter(files.iter().map(|file| (&**file, "month-1 = 1"))));
