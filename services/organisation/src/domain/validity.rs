@@ -16,8 +16,11 @@ impl Validity {
     pub(crate) fn exceeds(&self, other: Self, now: Time) -> bool {
         let start = other.valid_from.filter(|from| *from > now);
         let is_earlier = start.is_some_and(|from| self.valid_from.is_none_or(|new| new < from));
-        let end = other.expires_at;
-        is_earlier || end.is_some_and(|until| self.expires_at.is_none_or(|new| new > until))
+        is_earlier || other.expires_at.is_some_and(|end| self.lasts_beyond(end))
+    }
+
+    pub(crate) fn lasts_beyond(&self, time: Time) -> bool {
+        self.expires_at.is_none_or(|end| end > time)
     }
 
     /// Returns when the membership begins, if that is after `now`. Otherwise returns when it ends, even if

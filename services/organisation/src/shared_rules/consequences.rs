@@ -188,7 +188,7 @@ async fn derive(
         | Cause::Approval(_, offered) => {
             // An invitation or an approval only adds roles.
             if matches!(cause, Cause::Grant(_) | Cause::Update(..)) {
-                take_lost_roles(change, difference).await?;
+                take_losses(change, difference).await?;
             }
             report(change, difference, cause).await?;
             let has_joined = matches!(difference.0[..], [(_, Effect::Created { .. }), ..]);
@@ -294,11 +294,14 @@ async fn derive(
     Ok(())
 }
 
-/// Takes the roles that a demotion has ended from all that waits for the member.
-async fn take_lost_roles(change: &Change<'_>, difference: &Difference) -> Result<(), DbErr> {
+/// Takes what a demotion or an earlier end has cost the member from all that waits for them.
+async fn take_losses(change: &Change<'_>, difference: &Difference) -> Result<(), DbErr> {
     for (member, effect) in &difference.0 {
         let loss = match effect {
-            Effect::Updated { before, roles } => {
+            Effect::Updated { before, roles, earlier_end } => {
+                if let Some(end) = *earlier_end {
+                    waiting::take(change, *member, &Loss::TimeAfter(end)).await?;
+                }
                 Loss::between(change, *member, before, roles).await?
             }
             Effect::AccessGranted { lost, is_demotion: true, .. } => {

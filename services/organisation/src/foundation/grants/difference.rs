@@ -1,4 +1,4 @@
-use kernel::Uuid;
+use kernel::{Time, Uuid};
 
 use crate::{domain::role::Roles, entity::membership};
 
@@ -22,6 +22,8 @@ pub(crate) enum Effect {
     Updated {
         before: Roles,
         roles: Roles,
+        /// The membership's new end, if it had none before, or a later one.
+        earlier_end: Option<Time>,
     },
     Begun,
     Suspended,

@@ -103,7 +103,13 @@ impl Grant {
         let after = self.holding();
         let (key, before) = self.key_and_before();
         let updated = |before: &Holding, roles: &Roles| {
-            Some(Effect::Updated { before: before.roles.clone(), roles: roles.clone() })
+            let earlier_end =
+                after.validity.expires_at.filter(|end| before.validity.lasts_beyond(*end));
+            Some(Effect::Updated {
+                before: before.roles.clone(),
+                roles: roles.clone(),
+                earlier_end,
+            })
         };
         let mut effects = Vec::from_iter(match before {
             None => Some(Effect::Created {

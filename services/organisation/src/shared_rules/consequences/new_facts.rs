@@ -36,7 +36,7 @@ pub(super) async fn write(
             }
             _ if !is_decision => {}
             Effect::Created { .. } => add(Kind::MemberSet),
-            Effect::Updated { ref before, ref roles } => {
+            Effect::Updated { ref before, ref roles, .. } => {
                 add(Kind::MemberSet);
                 for lost in before.iter().filter(|role| !roles.contains(role.id)) {
                     add(Kind::RoleLost(&lost.key));

@@ -137,7 +137,7 @@ pub(super) fn record(
         (Effect::Ended, Cause::BindingLeft(roles)) => {
             member.details(with_reason(roles, AuditReason::OrganisationMoved))
         }
-        (Effect::Updated { before, roles }, Cause::Update(mask, validity, _)) => {
+        (Effect::Updated { before, roles, .. }, Cause::Update(mask, validity, _)) => {
             let valid_from = AuditDetail::ValidFrom(validity.valid_from);
             let expires_at = AuditDetail::ExpiresAt(validity.expires_at);
             member
@@ -145,7 +145,7 @@ pub(super) fn record(
                 .details(mask.has("valid_from").then_some(valid_from))
                 .details(mask.has("expires_at").then_some(expires_at))
         }
-        (Effect::Updated { before, roles }, _) => {
+        (Effect::Updated { before, roles, .. }, _) => {
             member.details(update(Mask::of(&["roles"]), before, roles))
         }
         (Effect::Begun | Effect::Suspended | Effect::Resumed | Effect::Ended, _) => member,

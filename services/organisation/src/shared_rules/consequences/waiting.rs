@@ -73,6 +73,8 @@ pub(super) async fn take(
             // A row names only an address. The invitation that it becomes is a new offer.
             Place::ImportRow => {}
             Place::Invitation => revoke_invitations(change, scope, top, loss).await?,
+            // Only an invitation can begin a membership again after its end. The end itself withdraws the requests.
+            _ if matches!(loss, Loss::TimeAfter(_)) => {}
             // The decision has changed these rows itself.
             Place::DormantRole => {}
             // Each of several removals can be undone by itself, whatever their order.
@@ -152,6 +154,13 @@ async fn revoke_invitations(
         let ends = match *loss {
             // An administrator can still resend an expired one. The facts keep the invitee from renewing it.
             Loss::Membership => row.state == State::Pending,
+            // Up to the end, an acceptance only adds roles. After it, the person would be a member again.
+            Loss::TimeAfter(end) => {
+                row.organisation_id == top
+                    && row.state == State::Pending
+                    && row.expires_at > end
+                    && row.validity().lasts_beyond(end)
+            }
             // The application may assign its default role by the time of the acceptance.
             Loss::Application(id, _) if row.organisation_id == top => {
                 row.application_id == Some(id)

@@ -1,4 +1,4 @@
-use kernel::{AuditReason, Uuid};
+use kernel::{AuditReason, Time, Uuid};
 use sea_orm::DbErr;
 
 use crate::{
@@ -15,6 +15,8 @@ use crate::{
 pub(crate) enum Loss<'a> {
     /// The membership has ended or is suspended.
     Membership,
+    /// The membership's time after this new end.
+    TimeAfter(Time),
     /// These permissions. The second are those of the root's own `user`, which some built-in roles include.
     Permissions(Permissions, Permissions),
     /// These roles in an application.
@@ -53,6 +55,7 @@ impl Loss<'_> {
         let has_any = |lost: &Roles| holding.role_ids().iter().any(|id| lost.contains(*id));
         match *self {
             Self::Membership => true,
+            Self::TimeAfter(_) => false,
             Self::Permissions(lost, of_users) => {
                 given_by(&holding.roles, of_users).intersection(lost) != Permissions::NONE
             }
@@ -64,7 +67,7 @@ impl Loss<'_> {
     pub(super) fn trim_access(&self, holding: &Holding, is_there: bool) -> Option<Vec<Uuid>> {
         let is_lost = |(application, role): &(Uuid, Uuid)| match *self {
             Self::Membership => true,
-            Self::Permissions(..) => false,
+            Self::TimeAfter(_) | Self::Permissions(..) => false,
             Self::Application(id, _) if is_there => *application == id,
             Self::Application(_, lost) | Self::ApplicationRoles(lost) => lost.contains(*role),
         };
@@ -76,7 +79,7 @@ impl Loss<'_> {
 
     pub(super) fn reason(&self) -> AuditReason {
         match self {
-            Self::Membership => AuditReason::MembershipEnded,
+            Self::Membership | Self::TimeAfter(_) => AuditReason::MembershipEnded,
             Self::Permissions(..) | Self::ApplicationRoles(_) => AuditReason::RoleLost,
             Self::Application(..) => AuditReason::AccessWithdrawn,
         }

@@ -4,11 +4,11 @@ use api::organisation::v1::*;
 use kernel::Duration;
 use testkit::TestInfra;
 
-use super::{Scene, texts};
+use super::{Scene, mask, texts};
 use crate::{
     applications::bookings::tests::{book, cancel, create_limited},
     directory_groups::groups::tests::create_mapping,
-    invitations::tests::{accept, policy, renew},
+    invitations::tests::{accept, invite_with, policy, renew},
     testing::reason,
 };
 
@@ -17,6 +17,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_lost_application_role_is_no_longer_offered,
     a_demotion_ends_requests_and_undos,
+    #[long_on_postgres]
+    a_last_day_revokes_the_invitation_that_would_outlast_it,
     #[long_on_postgres]
     a_withdrawal_reaches_invitees_and_removed_members,
     a_withdrawal_outlasts_the_return_to_a_group,
@@ -43,6 +45,47 @@ async fn a_demotion_revokes_the_invitations_that_would_undo_it(test_infra: TestI
     assert_eq!(reason(accept(ada, &same.id).await), "INVITATION_REVOKED");
     assert_eq!(reason(renew(fixture, &expired).await), "INVITATION_REVOKED");
     accept(ada, &harmless.id).await.unwrap();
+}
+
+async fn a_last_day_revokes_the_invitation_that_would_outlast_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, root, school, .. } = &scene;
+    let start = fixture.service.clock.now();
+    let after = |hours| Some(api::timestamp(start + Duration::hours(hours)));
+    let end_after = async |hours| {
+        let membership = Membership {
+            organisation_id: root.clone(),
+            user_id: ada.id.to_string(),
+            expires_at: after(hours),
+            ..Default::default()
+        };
+        let request = UpdateMembershipRequest {
+            membership: Some(membership),
+            update_mask: mask(&["expires_at"]),
+            ..Default::default()
+        };
+        owner.memberships().update_membership(request).await.unwrap();
+    };
+    let below = scene.offer(owner, school, &ada.email, "user", &["chief"]).await;
+    let older = scene.offer(owner, root, &ada.email, "user", &["chief"]).await;
+
+    end_after(1_000).await;
+    assert!(!scene.is_revoked(&older).await, "its link expires before the end");
+    end_after(10).await;
+    assert_eq!(reason(accept(ada, &older.id).await), "INVITATION_REVOKED");
+    assert!(!scene.is_revoked(&below).await, "the end concerns one membership");
+
+    let until_then = |offer: &mut Invitation| {
+        offer.roles = texts(&["approver"]);
+        offer.membership_expires_at = after(5);
+    };
+    let shorter = invite_with(owner, root, &ada.email, until_then).await.unwrap();
+    end_after(6).await;
+    accept(ada, &shorter.id).await.unwrap();
+
+    let newer = scene.offer(owner, root, &ada.email, "user", &["chief"]).await;
+    end_after(20).await;
+    assert!(!scene.is_revoked(&newer).await, "a later end takes nothing away");
 }
 
 async fn a_lost_application_role_is_no_longer_offered(test_infra: TestInfra) {
