@@ -220,9 +220,10 @@ impl Candidates {
                 (Identifier::Other, None) if candidate.address == Address::Main => {
                     Identifier::Other
                 }
-                // The person waits for SCIM to bring their account back, and gets no second one meanwhile.
+                // The person waits for SCIM to bring their account back. Meanwhile they get no second one, nor that of
+                // the successor who has taken their address.
                 _ if is_deleted_leaver
-                    && is_reached
+                    && (is_reached || is_placeholder(&user.email))
                     && is_stable
                     && user.has_left_as(Some(&subject)) =>
                 {

@@ -40,6 +40,7 @@ explore!(
     provisioned,
     succeeded,
     succeeded_behind_broker,
+    replaced,
     renamed,
     nicknamed,
     brokered,

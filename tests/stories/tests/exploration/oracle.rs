@@ -44,6 +44,7 @@ impl Truth {
         let way = attempt.way;
         let provider = way.provider();
         let account = &self.accounts[index];
+        forbid(matches!(way, Way::SsoAsLeaver(_)), "a leaver gets in")?;
         let address = match way {
             Way::Reset(address) => Some(address),
             _ => attempt.address,
@@ -280,6 +281,21 @@ impl Truth {
             })
     }
 
+    /// Returns true if SCIM has reported a person's dismissal, under an `externalId` that is also their subject.
+    pub fn is_known_leaver(&self, who: Person, provider: Provider) -> bool {
+        let is_reported = |account: &Account| {
+            account.is_closed
+                && account.deactivated_by == Some(provider)
+                && !self.is_foreign(account, provider)
+        };
+        !matches!(self.identifiers, Identifiers::Broker | Identifiers::Nicknames)
+            && self
+                .users
+                .get(&(who, provider))
+                .is_some_and(|user| !user.is_active && !user.is_recreated)
+            && self.accounts_of(who).any(|(_, account)| is_reported(account))
+    }
+
     /// Returns true if an account is another company's.
     pub fn is_foreign(&self, account: &Account, provider: Provider) -> bool {
         let owner =
@@ -295,7 +311,7 @@ impl Truth {
         match (self.identifiers, channel) {
             (Identifiers::Entra | Identifiers::Okta, _) => has_subject || has_external_id,
             (_, Channel::Sso(_)) => has_subject,
-            (Identifiers::Broker, Channel::Scim(_)) => has_external_id,
+            (Identifiers::Uuids | Identifiers::Broker, Channel::Scim(_)) => has_external_id,
             (Identifiers::Nicknames, Channel::Scim(_)) => false,
         }
     }

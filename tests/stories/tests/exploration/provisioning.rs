@@ -104,7 +104,7 @@ impl World {
         if let Some(account) = known {
             let path = format!("/Users/{}", self.truth.accounts[account].id.0);
             answer = match self.truth.identifiers {
-                Identifiers::Okta | Identifiers::Broker => {
+                Identifiers::Okta | Identifiers::Uuids | Identifiers::Broker => {
                     self.scim(provider, "PUT", &path, Some(&record)).await?
                 }
                 Identifiers::Entra | Identifiers::Nicknames => {

@@ -92,7 +92,7 @@ impl World {
         let link = way.invitation().and_then(|index| self.truth.invitations[index].link.clone());
         let Random(mut link) = link.unwrap_or_default();
         let progress = match way {
-            Way::Sso(provider) => {
+            Way::Sso(provider) | Way::SsoAsLeaver(provider) => {
                 let typed = format!("anybody@{}", self.directory(provider).domain);
                 self.use_sso(who, provider, Hint::Email(typed)).await?
             }
@@ -300,7 +300,7 @@ impl World {
             "sub": subject,
             "oid": subject,
             "name": format!("{who:?}"),
-            "email": self.truth.address_at(who, provider).expect("an active user").email(),
+            "email": self.truth.users[&(who, provider)].address.email(),
             "email_verified": is_verified,
             "xms_edov": is_verified,
         });

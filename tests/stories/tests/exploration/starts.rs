@@ -62,6 +62,20 @@ pub fn succeeded_behind_broker() -> Start {
     }
 }
 
+/// Ann never signed in, and SCIM has deleted her. Alan has her address now, and waits for the platform owner's decision.
+pub fn replaced() -> Start {
+    Start {
+        identifiers: Identifiers::Uuids,
+        steps: vec![
+            Hire(Ann, Staff, Reported),
+            Dismiss(Ann, Seller, Reported),
+            SendDelete(Ann, Seller),
+            Hire(Alan, Staff, Reported),
+        ],
+        topics: &[Employment],
+    }
+}
+
 /// Ann uses SSO, and has a new address of which Usher has not been told.
 pub fn renamed() -> Start {
     Start {

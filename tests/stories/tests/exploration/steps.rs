@@ -79,6 +79,8 @@ pub enum Report {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Way {
     Sso(Provider),
+    /// SCIM has reported a leaver, but the provider still signs them in, with their last address.
+    SsoAsLeaver(Provider),
     /// SSO from the page of the account that the person is signed in to.
     Connect(Provider),
     Password(Address),
@@ -97,7 +99,9 @@ pub enum Way {
 impl Way {
     pub fn provider(self) -> Option<Provider> {
         match self {
-            Sso(provider) | Connect(provider) | JoinBySso(_, provider) => Some(provider),
+            Sso(provider) | SsoAsLeaver(provider) | Connect(provider) | JoinBySso(_, provider) => {
+                Some(provider)
+            }
             _ => None,
         }
     }
@@ -202,6 +206,7 @@ pub fn ways(truth: &Truth, who: Person) -> Vec<Way> {
     };
     for provider in PROVIDERS.into_iter().filter(|provider| truth.is_connected(*provider)) {
         ways.extend(truth.address_at(who, provider).map(|_| Sso(provider)));
+        ways.extend(truth.is_known_leaver(who, provider).then_some(SsoAsLeaver(provider)));
     }
     if let Some(session) = session.filter(|session| session.provider.is_none()) {
         ways.extend(

@@ -63,6 +63,8 @@ pub enum Identifiers {
     Entra,
     /// The user ID as both.
     Okta,
+    /// One UUID as both, at a provider that Usher does not recognise.
+    Uuids,
     /// The `objectId`, and the mail nickname as `externalId`.
     Nicknames,
     /// Two unrelated UUIDs.
@@ -297,7 +299,9 @@ impl Truth {
 
     pub fn external_id(&self, who: Person, provider: Provider) -> String {
         match self.identifiers {
-            Identifiers::Entra | Identifiers::Okta => self.subject(who, provider),
+            Identifiers::Entra | Identifiers::Okta | Identifiers::Uuids => {
+                self.subject(who, provider)
+            }
             Identifiers::Broker => self.subject(who, provider).replace('a', "b"),
             Identifiers::Nicknames => {
                 let email = self.users[&(who, provider)].address.email();

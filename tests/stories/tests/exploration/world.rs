@@ -100,7 +100,9 @@ impl World {
         world.create_organisation(Policy::Open).await?;
         world.settle().await;
         for step in &start.steps {
-            assert_eq!(world.take(*step).await, Ok(()), "{step:?}");
+            let outcome = world.take(*step).await;
+            let is_listed = outcome == Err(Stop::Refused) && !world.conflicts().await.is_empty();
+            assert!(outcome.is_ok() || is_listed, "{step:?}: {outcome:?}");
             world.settle().await;
         }
         Ok(world)
@@ -109,7 +111,7 @@ impl World {
     async fn connect(&mut self, provider: Provider) -> Outcome {
         let path = match self.truth.identifiers {
             Identifiers::Entra | Identifiers::Nicknames => Issuer::ENTRA,
-            Identifiers::Okta | Identifiers::Broker => "",
+            Identifiers::Okta | Identifiers::Uuids | Identifiers::Broker => "",
         };
         let issuer = Issuer::start(path, self.services.infra.clock.clone()).await;
         let domain = format!("{provider:?}.example").to_lowercase();
