@@ -18,7 +18,7 @@ use crate::{
     entity::{
         access_request, ancestor, application, application_access, join_link,
         organisation::{self, Column, PLATFORM},
-        role, sign_in_policy,
+        removal, role, sign_in_policy,
     },
     error::Error,
     foundation::{
@@ -47,7 +47,8 @@ use crate::{
 /// becomes a sub-organisation loses its `platform.` attributes, and its custom roles, which nobody uses at that time.
 ///
 /// Service accounts that are bound to an organisation that is no longer above lose their memberships. Under another
-/// root, the group mappings are disabled, so that the former tenant's directory grants nothing there.
+/// root, the group mappings are disabled, so that the former tenant's directory grants nothing there, and no
+/// earlier removal can be undone.
 /// Only the new root's bookings count, but the roles in other limited applications stay stored. Join links end.
 ///
 /// Events: `organisation.organisation.moved.v1`, `organisation.application_access.withdrawn.v1` for each
@@ -106,6 +107,7 @@ pub(crate) async fn move_to(
     moved_subtree::queue_members(&change, id).await?;
     if plan.root_left().is_some() {
         moved_subtree::disable(&change, id).await?;
+        removal::delete_below(&change, id).await?;
         writers::bookings::delete_of_moved(&change, id).await?;
         unbooked::announce(&change, id, None).await?;
         // Claims name the root. This also covers the roles that are inherited from the new one.

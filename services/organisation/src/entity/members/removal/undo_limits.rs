@@ -37,6 +37,12 @@ pub(crate) async fn delete_after_leaving(
     }
 }
 
+/// Deletes the removals of a subtree that leaves its root. Under the new one, the keys of their roles mean other roles.
+pub(crate) async fn delete_below(connection: &db::Connection, top: Uuid) -> Result<(), DbErr> {
+    let below = Entity::delete_many().filter(ancestor::is_within(Column::OrganisationId, top));
+    below.exec(connection).await.map(drop)
+}
+
 /// Returns the condition that a removal was a move to one of these memberships, given by organisation and start.
 ///
 /// Releases before 0.5.0 store no destination. But a move ends one membership in the microsecond that the next begins.

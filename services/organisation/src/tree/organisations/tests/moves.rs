@@ -22,6 +22,8 @@ testkit::on_both_databases!(
     a_move_is_refused_if_the_tree_has_changed_since_the_preview,
     an_organisation_that_uses_custom_roles_cannot_leave_their_root,
     #[long_on_postgres]
+    no_removal_is_undone_under_another_root,
+    #[long_on_postgres]
     only_an_organisation_with_a_permanent_owner_becomes_a_root,
     #[long_on_postgres]
     a_move_ends_access_to_applications_that_are_no_longer_above,
@@ -257,6 +259,26 @@ async fn an_organisation_that_uses_custom_roles_cannot_leave_their_root(test_inf
     fixture.check_tree().await;
     let gone = platform.roles().get_role(GetRoleRequest { id: unused.id }).await;
     assert_eq!(reason(gone), "ROLE_NOT_FOUND");
+}
+
+async fn no_removal_is_undone_under_another_root(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let school = fixture.organisation(&platform, "School", &north).await;
+    create_role(&platform, &north, "helper", &["organisations.read"]).await;
+    create_role(&platform, &south, "helper", &["organisations.read", "members.read"]).await;
+    let user_id = fixture.member("ada@example.com", &school, &["helper"]).await.id.to_string();
+    let request = RemoveMembershipRequest {
+        organisation_id: school.clone(),
+        user_id: user_id.clone(),
+        ..Default::default()
+    };
+    platform.memberships().remove_membership(request).await.unwrap();
+
+    let etag = preview(&platform, &school, &south).await.unwrap().etag;
+    move_organisation(&platform, &school, &south, &etag).await.unwrap();
+    let request =
+        RestoreMembershipRequest { organisation_id: school, user_id, ..Default::default() };
+    assert_eq!(reason(platform.memberships().restore_membership(request).await), "NOTHING_TO_UNDO");
 }
 
 async fn only_an_organisation_with_a_permanent_owner_becomes_a_root(test_infra: TestInfra) {
