@@ -2066,6 +2066,7 @@ import-wrong-domain = Diese Organisation lädt keine Adressen bei { $domain } ei
 import-wrong-ceiling = Sie können diese Rolle nicht vergeben, weil sie mehr erlaubt, als Sie dürfen.
 import-wrong-mails = Diese Adresse hat heute zu viele E-Mails bekommen.
 import-wrong-no-email = Die E-Mail-Adresse fehlt.
+import-wrong-superseded = Nicht eingeladen, weil diese Person seit dem Hochladen der Datei Rechte verloren hat. Laden Sie sie einzeln ein, falls sie diese Rolle haben soll.
 import-wrong-inviter = Nicht eingeladen, weil diese Person den Import gestartet und jemand anderes ihn fortgesetzt hat. Laden Sie sie einzeln ein, falls sie diese Rolle haben soll.
 import-wrong-unconfirmed = Nicht eingeladen, weil die Rolle nicht bestätigt wurde.
 import-wrong-cells = Diese Zeile passt nicht zu den Spalten. Suchen Sie nach einem überzähligen Komma, Semikolon oder Anführungszeichen.

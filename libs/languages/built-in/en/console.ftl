@@ -2066,6 +2066,7 @@ import-wrong-domain = This organisation does not invite addresses at { $domain }
 import-wrong-ceiling = You cannot give this role, because it allows more than you may do.
 import-wrong-mails = This address has received too many emails today.
 import-wrong-no-email = The email address is missing.
+import-wrong-superseded = Not invited, because this person has lost rights since the file was uploaded. Invite them separately if they should have this role.
 import-wrong-inviter = Not invited, because this person started the import and somebody else continued it. Invite them separately if they should have this role.
 import-wrong-unconfirmed = Not invited, because the role was not confirmed.
 import-wrong-cells = This row does not fit the columns. Look for an extra comma, semicolon or quotation mark.

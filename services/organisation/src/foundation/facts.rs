@@ -15,8 +15,8 @@ pub(crate) use self::{
     questions::{
         email_changed_at, ended_memberships, has_changed_member, has_had_credentials, has_left,
         has_lost_role, has_reduced_access, has_withdrawn_access, import_times, is_api_credential,
-        is_overruled, is_repaired_since, is_used, newest_access_webhook, removed_applications,
-        shaped_by, stopped_accounts, was_erased, was_excluded,
+        is_overruled, is_repaired_since, is_used, losses_since, newest_access_webhook,
+        removed_applications, shaped_by, stopped_accounts, was_erased, was_excluded,
     },
     released::{keep_access_losses, was_corrected},
 };
@@ -103,6 +103,9 @@ impl<'a> Kind<'a> {
         }
     }
 }
+
+/// The beginnings of the stored forms of the kinds in which somebody has taken a right away.
+const LOSSES: [&str; 4] = ["member_excluded", "role_lost:", "access_withdrawn:", "access_reduced:"];
 
 /// Writes facts whose membership, person, application or organisation the change has locked or inserted.
 ///

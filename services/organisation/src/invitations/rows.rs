@@ -14,7 +14,7 @@ use api::{
         Invitation, ReservedRole,
     },
 };
-use kernel::{AuditDetail, Fields, Uuid};
+use kernel::{AuditDetail, Fields, Uuid, parse_id};
 
 use super::{
     draft::{Destinations, Draft},
@@ -22,9 +22,9 @@ use super::{
 };
 use crate::{
     Organisations,
-    entity::invitation::PendingInvitation,
+    entity::{invitation::PendingInvitation, organisation},
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change},
+    foundation::{audit::write::Record, call::Call, change::Change, facts},
 };
 
 /// A row and its outcome.
@@ -129,6 +129,38 @@ async fn record_accounts_told(
     let change = service.begin(call).await?;
     change.record_each(accounts_told.into_iter().map(record).collect()).await?;
     change.commit(()).await
+}
+
+/// Refuses the rows of people who have lost a right after the identifier `since` was made, at the row's organisation or
+/// above. A file from before that decision must not undo it. Returns the other rows, and their accounts.
+pub(crate) async fn refuse_superseded(
+    change: &Change<'_>,
+    since: Uuid,
+    wanted: Vec<(usize, Draft)>,
+    accounts: Vec<User>,
+    rows: &mut [Row],
+) -> Result<(Vec<(usize, Draft)>, Vec<User>), Error> {
+    if wanted.is_empty() {
+        return Ok((wanted, accounts));
+    }
+    let invitees = accounts.iter().filter_map(|account| parse_id(&account.id).ok()).collect();
+    let losses = facts::losses_since(change, invitees, since).await?;
+    if losses.is_empty() {
+        return Ok((wanted, accounts));
+    }
+    let places = wanted.iter().map(|(_, draft)| draft.organisation);
+    let chains = organisation::chains(change, places).await?;
+    let mut kept = Vec::new();
+    for ((index, draft), account) in wanted.into_iter().zip(accounts) {
+        let invitee = parse_id(&account.id).map_err(|error| Error::Internal(error.to_string()))?;
+        let mut chain = chains.get(&draft.organisation).into_iter().flatten();
+        if chain.any(|place| losses.contains(&(invitee, place.id))) {
+            rows[index].outcome = Err(Error::InvitationSuperseded);
+        } else {
+            kept.push(((index, draft), account));
+        }
+    }
+    Ok(kept.into_iter().unzip())
 }
 
 /// Creates the invitations that [`check`] has returned, and sets the outcome of their rows.

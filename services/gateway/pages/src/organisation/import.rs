@@ -78,6 +78,7 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         (Reason::Inactive, _) => translate("import-row-inactive"),
         (Reason::Unconfirmed, _) => translate("import-wrong-unconfirmed"),
         (Reason::InviterLostRight, _) => translate("import-wrong-inviter"),
+        (Reason::InvitationSuperseded, _) => translate("import-wrong-superseded"),
         (Reason::Invalid, "") => translate("import-wrong-cells"),
         (Reason::Invalid, "organisation") => translate("import-wrong-organisation"),
         (Reason::Invalid, "membership_valid_from" | "membership_expires_at") => {

@@ -10,7 +10,7 @@ use sea_orm::{
     ExprTrait as _, QueryOrder as _, QueryTrait, entity::prelude::*, sea_query::UnionType,
 };
 
-use super::{Kind, Scope, released};
+use super::{Kind, LOSSES, Scope, released};
 use crate::{
     entity::{
         ancestor,
@@ -85,6 +85,18 @@ pub(crate) async fn has_reduced_access(
     // In this order, a record that is pruned in between is not missed.
     Ok(released::last_reduction(connection, person, organisation, application).await? > Some(since)
         || reductions.one(connection).await?.is_some())
+}
+
+/// Returns where each of these people has lost their membership, a role or access, after the identifier `since` was made.
+pub(crate) async fn losses_since(
+    connection: &db::Connection,
+    people: Vec<Uuid>,
+    since: Uuid,
+) -> Result<HashSet<MemberKey>, DbErr> {
+    let later = db::by_keys::<Entity, _>(connection, &[Column::SubjectId], people);
+    let mut facts = later.filter(Column::Id.gt(since)).all(connection).await?;
+    facts.retain(|fact| LOSSES.iter().any(|loss| fact.kind.starts_with(loss)));
+    Ok(facts.iter().map(|fact| (fact.subject_id, fact.organisation_id)).collect())
 }
 
 /// Returns true if a right that a rejected request asks for was taken away since.

@@ -25,7 +25,7 @@ use crate::{
     foundation::{audit::write::Record, call::Call, change::Change},
     invitations::{
         draft::Draft,
-        rows::{DryRunInvitations, Row, check, create},
+        rows::{DryRunInvitations, Row, check, create, refuse_superseded},
     },
 };
 
@@ -168,6 +168,8 @@ impl Batch {
         if let Err(denied) = rights.require_at_known(Permission::InvitationsCreate) {
             return stop(change, import, &denied.into()).await;
         }
+        let (wanted, accounts) =
+            refuse_superseded(&change, import.id, wanted, accounts, &mut rows).await?;
         if !wanted.is_empty() {
             create(service, &change, &call, wanted, accounts, &mut rows).await?;
         }

@@ -31,6 +31,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_batch_is_dropped_if_its_inviter_has_lost_the_right,
     an_import_waits_while_its_root_is_suspended,
+    an_import_leaves_out_a_person_who_was_removed_since_its_upload,
     many_instances_invite_everybody_once,
     #[long_on_postgres]
     an_import_waits_at_a_limit_and_stops_when_its_inviter_loses_the_right,
@@ -219,6 +220,35 @@ async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(test_infra: TestIn
     assert_eq!(import.state, invitation_import::State::Stopped);
     assert_eq!((&*import.stop_reason, import.invitable_rows), ("PERMISSION_MISSING", 3));
     assert_eq!(invitations(&fixture).await, 0);
+}
+
+async fn an_import_leaves_out_a_person_who_was_removed_since_its_upload(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let office = fixture.organisation(&owner, "Office", &root).await;
+    let remove = async |email, at: &String| {
+        let member = fixture.member(email, at, &["user"]).await;
+        let request = RemoveMembershipRequest {
+            organisation_id: at.clone(),
+            user_id: member.id.to_string(),
+            ..Default::default()
+        };
+        owner.memberships().remove_membership(request).await.unwrap();
+    };
+    remove("0@example.com", &school).await;
+    let import = upload(&owner, &school, people(3)).await.unwrap();
+    wait(&owner, &import.id, State::Ready).await;
+    remove("1@example.com", &root).await;
+    remove("2@example.com", &office).await;
+
+    start(&owner, &import.id).await.unwrap();
+    assert_eq!(wait(&owner, &import.id, State::Finished).await.invited_rows, 2);
+    let refused = rows(&owner, &import.id, &[RowState::Refused]).await;
+    assert_eq!(
+        (&*refused[0].email, &*refused[0].reason),
+        ("1@example.com", "INVITATION_SUPERSEDED")
+    );
 }
 
 async fn an_import_waits_while_its_root_is_suspended(test_infra: TestInfra) {

@@ -70,7 +70,7 @@ pub(super) async fn take(
     let scope = Scope::Below(&[subject], top);
     for place in Place::iter() {
         match place {
-            // A row names only an address. The invitation that it becomes is a new offer.
+            // A row names only an address, so the import looks for the facts of this loss when it gets there.
             Place::ImportRow => {}
             Place::Invitation => revoke_invitations(change, scope, top, loss).await?,
             // Only an invitation can begin a membership again after its end. The end itself withdraws the requests.
