@@ -208,6 +208,7 @@ pub(crate) const DECISION: &[Row] = &[
     (Reason(OwnRequest), "reason", "request-obstacle-involved"),
     (Reason(MemberRequired), "reason", "request-no-member"),
     (Reason(RoleFromGroup), "reason", "request-too-early"),
+    (Reason(MembershipOutlastsOffer), "reason", "request-dates"),
     (Reason(LastOwner), "reason", "request-last-owner"),
     (Reason(RoleNotFound), "reason", "request-gone"),
     (Reason(ApplicationNotFound), "reason", "request-gone"),

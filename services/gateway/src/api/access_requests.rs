@@ -59,6 +59,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[OrganisationNotFound, AccessRequestSettled, MemberRequired])
             .refuses(&[OrganisationArchived, OrganisationSuspended, RoleFromGroup, LastOwner])
             .refuses(&[DomainNotAllowed, PasswordAccountsRefused, AccountUnusable])
+            .refuses(&[MembershipOutlastsOffer])
             .handle(update),
         Operation::get("/api/me/access-requests", 200)
             .named("listOwnAccessRequests", "List the caller's own access requests")

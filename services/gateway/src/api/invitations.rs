@@ -88,7 +88,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[OrganisationSuspended, DomainNotAllowed, ApplicationWithoutRedirect])
             .refuses(&[MembershipSuspended, SecondFactorRequired, DirectoryRequired])
             .refuses(&[RoleFromGroup, LastOwner, PasswordAccountsRefused, AccountUnusable])
-            .refuses(&[InvitationSuperseded, JoinLinkRoleAdministrative])
+            .refuses(&[InvitationSuperseded, JoinLinkRoleAdministrative, MembershipOutlastsOffer])
             .handle(update),
         Operation::post("/api/organisation-invitations/{id}/reissue", 200)
             .named("reissueInvitation", "Resend an invitation with a new link")
@@ -102,7 +102,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[OrganisationArchived, OrganisationSuspended, PasswordAccountsRefused])
             .refuses(&[MembershipSuspended, InviterLostRight, InvitationSuperseded])
             .refuses(&[AddressSuppressed, JoinLinkEnded, JoinLinkFull, JoinLinksDisabled])
-            .refuses(&[JoinLinkRoleAdministrative, TooManyInvitations])
+            .refuses(&[JoinLinkRoleAdministrative, TooManyInvitations, MembershipOutlastsOffer])
             .handle(reissue),
         Operation::post("/api/organisation-invitations/{id}/resend", 200)
             .named("resendInvitation", "Resend an invitation in the name of its inviter")
@@ -116,6 +116,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[MembershipSuspended, OrganisationArchived, OrganisationSuspended])
             .refuses(&[PasswordAccountsRefused, AddressSuppressed, JoinLinkEnded, JoinLinkFull])
             .refuses(&[JoinLinksDisabled, JoinLinkRoleAdministrative, TooManyInvitations])
+            .refuses(&[MembershipOutlastsOffer])
             .handle(resend),
         Operation::post("/api/organisation-invitations/{id}/correct-email", 201)
             .named("correctInvitationEmail", "Revoke an invitation and invite the correct address")

@@ -98,6 +98,8 @@ pub(crate) enum Denied {
     FromGroup,
     /// An offer begins later than the membership that a directory's group gives.
     LaterThanGroup,
+    /// The membership begins before an offer or ends after it, and so would the offered roles.
+    OutlastsOffer,
     /// The provisioning account may not do this, for the reason in the text.
     Provisioning(&'static str),
     /// Only a person may grant the role with this key, or mark it as invitable.

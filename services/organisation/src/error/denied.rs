@@ -41,6 +41,7 @@ pub(super) fn reason(denied: &Denied) -> ErrorReason {
         | Denied::NotGivenBelow { .. } => ErrorReason::GrantCeilingExceeded,
         Denied::Reservation(_) => ErrorReason::RolesReserved,
         Denied::FromGroup | Denied::LaterThanGroup => ErrorReason::RoleFromGroup,
+        Denied::OutlastsOffer => ErrorReason::MembershipOutlastsOffer,
         Denied::Archived => ErrorReason::OrganisationArchived,
         Denied::Suspended => ErrorReason::OrganisationSuspended,
         Denied::NotInvitable(_) | Denied::ApplicationRoleNotInvitable { .. } => {
@@ -85,6 +86,10 @@ pub(super) fn message(denied: &Denied) -> &'static str {
         Denied::LaterThanGroup => {
             "this offer begins later, and a directory's group gives a membership already; \
              accept or approve it from its start"
+        }
+        Denied::OutlastsOffer => {
+            "the person is a member for longer than this invitation offers; accept or approve it \
+             from its start, or change its dates or those of the membership"
         }
         Denied::Archived => "the organisation is archived; it must be restored first",
         Denied::Suspended => {

@@ -63,6 +63,7 @@ pub(super) fn of_obstacle(error: &Error) -> Reason {
         Some(ErrorReason::OrganisationSuspended) => Reason::OrganisationSuspended,
         Some(ErrorReason::DomainNotAllowed) => Reason::DomainNotAllowed,
         Some(ErrorReason::MembershipSuspended) => Reason::MembershipSuspended,
+        Some(ErrorReason::MembershipOutlastsOffer) => Reason::MembershipOutlastsOffer,
         Some(ErrorReason::JoinLinkFull | ErrorReason::JoinLinkRoleAdministrative) => {
             Reason::JoinLinkUnusable
         }

@@ -49,6 +49,8 @@ pub(crate) enum DeadEnd {
     Suspended,
     /// The offer begins later, and groups give the invitee a membership already.
     TooEarly,
+    /// The offer has a start or an end, and the invitee is a member for longer.
+    MemberForLonger,
     /// The offer has an end, which would become that of the last owner's membership.
     LastOwner,
 }
@@ -73,6 +75,7 @@ impl DeadEnd {
             Reason::AccountUnusable => Self::AccountUnusable,
             Reason::MembershipSuspended => Self::Suspended,
             Reason::RoleFromGroup => Self::TooEarly,
+            Reason::MembershipOutlastsOffer => Self::MemberForLonger,
             Reason::LastOwner => Self::LastOwner,
             _ => return None,
         })
@@ -88,6 +91,7 @@ impl DeadEnd {
             | Self::Suspended
             | Self::Paused
             | Self::TooEarly
+            | Self::MemberForLonger
             | Self::LastOwner => StatusCode::FORBIDDEN,
             _ => StatusCode::GONE,
         }
@@ -123,6 +127,7 @@ impl DeadEnd {
             Self::AccountUnusable => "end-account-unusable",
             Self::Suspended => "end-suspended",
             Self::TooEarly => "end-too-early",
+            Self::MemberForLonger => "end-dates",
             Self::LastOwner => "end-last-owner",
         };
         let part = |name: &str| translate(&format!("{message}.{name}"));

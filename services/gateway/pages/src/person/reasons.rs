@@ -38,6 +38,7 @@ pub(crate) fn message_of(found: &Diagnosis) -> (&'static str, &'static str) {
         Reason::InviterLostRights => ("alert", "diagnosis-inviter"),
         Reason::ApplicationUnavailable => ("apps", "diagnosis-invitation-application"),
         Reason::JoinLinkUnusable => ("alert", "diagnosis-join-link"),
+        Reason::MembershipOutlastsOffer => ("alert", "diagnosis-invitation-dates"),
         Reason::DomainNotAllowed => ("alert", "diagnosis-invitation-domain"),
         Reason::EmailQueued => ("clock", "diagnosis-email-queued"),
         Reason::EmailDelayed => ("clock", "diagnosis-email-delayed"),

@@ -99,6 +99,7 @@ fn sentence(found: &Diagnosis) -> Option<String> {
         | Reason::InviterLostRights
         | Reason::ApplicationUnavailable
         | Reason::JoinLinkUnusable
+        | Reason::MembershipOutlastsOffer
         | Reason::DomainNotAllowed => "refusal-invitation",
         // The page offers pending invitations and the form. A person with a session has passed the account's checks.
         _ => return None,

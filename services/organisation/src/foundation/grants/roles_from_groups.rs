@@ -40,19 +40,23 @@ impl Holding {
         !self.roles.is_empty() && self.roles.iter().all(|role| self.from_groups.contains(&role.id))
     }
 
-    /// Returns the holding after an offer was accepted. A membership that rests on groups lends it none of its time.
+    /// Returns the holding after an offer was accepted. The offered roles never count for longer than offered.
     ///
-    /// It ends with the offer, and then returns with the roles of the groups. A later start would take those away, so
-    /// such an offer is refused until it begins.
+    /// All roles share the dates of the membership, so a membership with more time refuses the offer. One that rests on
+    /// groups ends with the offer instead, and then returns with the roles of the groups. A later start would take
+    /// those away, so such an offer is refused until it begins.
     pub(super) fn accepting(&self, offer: &Self, now: Time) -> Result<Self, Denied> {
         let mut after = self.plus(offer);
-        if self.rests_on_groups() && after != *self {
-            if offer.validity.valid_from > Ord::max(self.validity.valid_from, Some(now)) {
-                return Err(Denied::LaterThanGroup);
-            }
-            let ends = self.validity.expires_at.into_iter().chain(offer.validity.expires_at);
-            after.validity.expires_at = ends.min();
+        if after == *self || !self.validity.exceeds(offer.validity, now) {
+            return Ok(after);
         }
+        if !self.rests_on_groups() {
+            return Err(Denied::OutlastsOffer);
+        }
+        if offer.validity.valid_from > Ord::max(self.validity.valid_from, Some(now)) {
+            return Err(Denied::LaterThanGroup);
+        }
+        after.validity.expires_at = offer.validity.expires_at;
         Ok(after)
     }
 }

@@ -1,6 +1,7 @@
 //! Decides if an invitation can be accepted now. Accepting, the link's page and the lists of invitations all use this.
 
 pub(crate) mod inviter_recheck;
+mod member_dates;
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -53,6 +54,8 @@ struct AcceptanceContext {
     chains: HashMap<Uuid, Vec<organisation::Model>>,
     /// The memberships of invitees, by invitee and organisation.
     members: HashMap<(Uuid, Uuid), membership::Model>,
+    /// The keys of the members who are offered dates, and have a role that no group gives.
+    direct_members: Vec<(Uuid, Uuid)>,
     roles: Vec<role::Model>,
     /// The applications that are offered, by organisation and application.
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
@@ -72,7 +75,7 @@ struct AcceptanceContext {
 ///
 /// - The invitation is pending.
 /// - The organisation is not archived or suspended, and its policy still allows the invited address.
-/// - The invitee is not a suspended member.
+/// - The invitee is not a suspended member, nor a member for longer than offered.
 /// - The offered roles still exist.
 /// - The inviter is not a disabled or deleted service account.
 /// - The inviter may still grant the whole offer, for as long as the membership will last. For a root's first owner,
@@ -235,12 +238,14 @@ impl AcceptanceContext {
             .all(connection)
             .await?;
         let members = members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it));
+        let members = members.collect();
         let by_accounts = offers.iter().filter(|it| it.inviter_kind == InviterKind::ServiceAccount);
         let accounts = Vec::from_iter(by_accounts.map(|it| it.inviter_id));
         let mut context = Self {
             stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
             chains,
-            members: members.collect(),
+            direct_members: member_dates::find_direct(connection, offers, &members).await?,
+            members,
             join_links: Origins::read(connection, offers).await?,
             roles,
             applications: HashMap::new(),
@@ -295,6 +300,7 @@ impl AcceptanceContext {
         }
         let is_first_owner = self.first_owners.contains(&offer.id);
         let granted = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        self.require_member_within_dates(offer, now)?;
         self.join_links.require_to_accept(offer, &granted.roles)?;
         let needs_approval =
             (policy.approval_required() || offer.needs_approval) && !is_first_owner;

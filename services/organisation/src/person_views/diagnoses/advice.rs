@@ -53,6 +53,7 @@ fn of(reason: Reason) -> (Actor, &'static str) {
         Reason::InviterLostRights => (OrganisationAdministrator, "The link does not work, because the inviter has lost their rights. If they invited themselves, revoke the invitation. Otherwise, check its address and roles, and take it over."),
         Reason::ApplicationUnavailable => (OrganisationAdministrator, "The link does not work until the organisation can use the offered application again. Or revoke the invitation, and send one without it."),
         Reason::JoinLinkUnusable => (OrganisationAdministrator, "The invitation is from a join link that is full, or whose role has become administrative. Revoke it, and invite the person."),
+        Reason::MembershipOutlastsOffer => (OrganisationAdministrator, "The link does not work, because the person is a member for longer than the invitation offers. Change the dates of one of them."),
         Reason::DomainNotAllowed => (OrganisationAdministrator, "The link does not work, because the address's domain is no longer allowed. Allow it, or correct the address."),
         Reason::EmailQueued => (PlatformAdministrator, "The email has not left yet. If that lasts, check `usher status`."),
         Reason::EmailDelayed => (PlatformAdministrator, "The email is delayed: the mail server is down or busy, or has deferred it. Usher retries; check `usher status`."),

@@ -24,10 +24,8 @@ pub(crate) struct Recipient {
 /// Gives an invitee what an invitation offers.
 ///
 /// A new member gets the invitation's roles, attributes and validity period. An existing member gets the roles in
-/// addition to their own, and keeps their attributes and validity period.
-///
-/// A member whose roles all come from SCIM groups is an exception: the new roles must not last longer than offered. So
-/// the membership then ends with the invitation's `membership_expires_at`, if that is earlier ([`Holding::accepting`]).
+/// addition to their own, and keeps their attributes. The new roles never last longer than offered
+/// ([`Holding::accepting`]).
 ///
 /// The invitee also gets the application roles that the invitation names. If it names none, an invitee without access
 /// gets the application's default role, provided that the application has `assign_on_invite`.

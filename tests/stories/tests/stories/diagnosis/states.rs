@@ -58,6 +58,7 @@ pub async fn check(reason: Reason) {
         InvitationPending | InvitationExpired | InvitationRevoked | InvitationDeclined
         | InviterLostRights | DomainNotAllowed => Box::pin(of_invitation(case, reason)).await,
         JoinLinkUnusable => Box::pin(of_join_link(case)).await,
+        MembershipOutlastsOffer => Box::pin(of_dates(case)).await,
         EmailQueued | EmailDelayed | EmailUndelivered | AddressSuppressed => {
             Box::pin(of_email(case, reason)).await
         }
@@ -354,6 +355,22 @@ async fn of_join_link(case: &mut Case) {
     case.admin.set_state(&text(&stuck["invitation_id"]), "revoked").await.expect(200);
     case.invite(&case.admin, json!({})).await;
     case.enrol(2).await;
+}
+
+async fn of_dates(case: &mut Case) {
+    let school = case.scene.school.clone();
+    case.scene.platform.member(&case.admin, &school, TOM, "user").await;
+    let until = json!({ "membership_expires_at": "2036-07-31T12:00:00Z" });
+    let invitation = case.invite(&case.admin, until).await;
+    case.is_stuck(MembershipOutlastsOffer, ADMIN, "has other dates than the membership").await;
+    let list = format!("/organisations/{school}/invitations");
+    assert!(case.admin_sees(&list, "on hold: member for longer").await);
+    let (status, page) =
+        case.scene.platform.anonymous().open(&case.link("/invitations/", 2).await).await;
+    assert!(status == 403 && page.contains("change its dates"), "{page}");
+    let path = format!("/api/organisation-invitations/{invitation}");
+    case.admin.patch(&path, &json!({ "membership_expires_at": null })).await.expect(200);
+    case.tom().await.set_state(&invitation, "accepted").await.expect(200);
 }
 
 async fn of_invitation(case: &mut Case, reason: Reason) {

@@ -24,6 +24,7 @@ pub(in crate::organisation) fn obstacle(diagnosis: Reason) -> Option<&'static st
         Reason::JoinLinkUnusable => Some("obstacle-join-link"),
         Reason::DomainNotAllowed => Some("obstacle-domain"),
         Reason::MembershipSuspended => Some("obstacle-suspended"),
+        Reason::MembershipOutlastsOffer => Some("obstacle-dates"),
         Reason::OrganisationArchived => Some("obstacle-archived"),
         Reason::OrganisationSuspended => Some("obstacle-root-suspended"),
         _ => None,

@@ -40,6 +40,7 @@ impl World {
             self.links.brought_nobody_back(step, before, after)?;
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
+            no_role_outlasts_its_invitation(step, before, after)?;
             self.no_stranger_was_affected(step, before, after)?;
         }
         self.ledger.nothing_returned(step, before, after)?;
@@ -200,6 +201,32 @@ impl World {
             "the explanation differs".to_owned()
         })
     }
+}
+
+/// The roles from an invitation count only within its dates.
+fn no_role_outlasts_its_invitation(step: &Step, before: &Snapshot, after: &Snapshot) -> Outcome {
+    let id = match step.kind {
+        Kind::Accept => Some(step.id),
+        Kind::Approve => {
+            let request = before.requests.iter().find(|request| request.id == step.id);
+            request.and_then(|request| request.invitation_id)
+        }
+        _ => None,
+    };
+    let Some(offer) = before.invitations.iter().find(|offer| Some(offer.id) == id) else {
+        return Ok(());
+    };
+    let key = (offer.invitee_id, offer.organisation_id);
+    let Some(held) = after.memberships.get(&key) else { return Ok(()) };
+    let earlier = before.memberships.get(&key);
+    let has_gained = held.direct().into_iter().any(|role| is_gain(role, earlier, held));
+    let starts_in_time = offer.membership_valid_from <= held.valid_from.max(Some(after.now));
+    let ends_in_time = offer
+        .membership_expires_at
+        .is_none_or(|offered_end| held.expires_at.is_some_and(|end| end <= offered_end));
+    require(!has_gained || starts_in_time && ends_in_time, || {
+        "a role outlasts its invitation".to_owned()
+    })
 }
 
 /// Returns true if a member has a role that they did not have, or has it at a time at which they did not.

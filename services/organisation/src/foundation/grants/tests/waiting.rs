@@ -1,6 +1,7 @@
 //! Examples of the rules about rights that wait. `ledger` searches for more.
 
 mod checking;
+mod dates;
 mod orphans;
 mod taking;
 

@@ -216,11 +216,7 @@ async fn an_invitation_never_reduces_the_rights_of_a_member(test_infra: TestInfr
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
-    let until = Some(api::timestamp(fixture.now() + Duration::minutes(5)));
-    let offered = invite_with(&owner, &root, &ada.email, |request| {
-        request.membership_expires_at = until;
-    });
-    let offered = offered.await.unwrap();
+    let offered = invite(&owner, &root, &ada.email, &["user"]).await.unwrap();
     let events = EventCounter::listen(&fixture);
     accept(&ada, &offered.id).await.unwrap();
     let (membership, roles) = membership_of(&fixture, &ada, &root).await.unwrap();

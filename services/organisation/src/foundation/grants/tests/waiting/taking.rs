@@ -80,7 +80,7 @@ async fn a_last_day_revokes_the_invitation_that_would_outlast_it(test_infra: Tes
         offer.membership_expires_at = after(5);
     };
     let shorter = invite_with(owner, root, &ada.email, until_then).await.unwrap();
-    end_after(6).await;
+    end_after(5).await;
     accept(ada, &shorter.id).await.unwrap();
 
     let newer = scene.offer(owner, root, &ada.email, "user", &["chief"]).await;
