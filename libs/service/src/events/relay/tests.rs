@@ -330,3 +330,37 @@ async fn a_planned_retry_is_no_lag() {
     write(&database, &clock, clock.new_id()).await;
     assert!(backlog(&database, &bus).await.unwrap().oldest.is_some());
 }
+
+#[tokio::test]
+async fn a_holder_whose_lease_has_ended_claims_the_next_event() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let time = kernel::ManualClock::at(Clock::System.now());
+    let clock = Clock::Manual(time.clone());
+    write(&database, &clock, clock.new_id()).await;
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let holder = Arc::new(relay(&database, bus, &clock));
+    let _hold = holder.hold(&holder.claim().await.unwrap().rows);
+    time.advance(LEASE * 2);
+    let next = clock.new_id();
+    write(&database, &clock, next).await;
+    let claimed = holder.claim().await.unwrap().rows;
+    assert_eq!(Vec::from_iter(claimed.iter().map(|row| row.subject)), [next]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_starting_relay_leaves_the_leases_of_other_processes_alone() {
+    let server = testkit::servers::postgres().await;
+    let url = db::DatabaseUrl::parse(&server.url()).unwrap();
+    db::migration::migrate(&url, &db::migration::Tables::new("test", ""), "test").await.unwrap();
+    let database = Database::connect(&url, "test", 2).await.unwrap();
+    let clock = Clock::System;
+    write(&database, &clock, clock.new_id()).await;
+    let [holder, starting] = [(); 2].map(|()| {
+        relay(&database, Bus::open(&BusUrl::Memory, None, RetrySteps::default()), &clock)
+    });
+    assert_eq!(holder.claim().await.unwrap().rows.len(), 1);
+    starting.release_old_leases().await;
+    assert_eq!(starting.claim().await.unwrap().rows, []);
+}
