@@ -104,7 +104,7 @@ pub(crate) async fn poll(
     let is_early =
         login.polled_at.is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1));
     Ok(match login.session_id {
-        _ if login.expires_at <= now || login.used_at.is_some() => DeviceLoginState::Expired,
+        _ if login.expires_at <= now => DeviceLoginState::Expired,
         Some(_) if login.is_approved => DeviceLoginState::Approved,
         Some(_) => DeviceLoginState::Denied,
         None if is_early => DeviceLoginState::SlowDown,

@@ -9,7 +9,7 @@ use kernel::Duration;
 use serde_json::{Value, json};
 use service::RawSettings;
 use stories::{PASSWORD, Platform, stopped_clock};
-use testkit::with_token;
+use testkit::{eventually, with_token};
 
 use super::{
     many_apis::error_of,
@@ -72,6 +72,9 @@ async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
         let approved = scene.confirm(chosen.trim_end_matches("&confirmed=yes")).await;
         assert!(approved.body.contains("The program is signed in"), "{approved:?}");
     }
+    scene.cookie = scene.platform.anonymous().sign_in_at_the_page(ADA, PASSWORD).await;
+    let in_another_session = scene.open(&chosen).await;
+    assert!(in_another_session.location.starts_with("/device?"), "{in_another_session:?}");
     scene.pass(Duration::minutes(2)).await;
     let answer = scene.poll(&tool, code).await;
     assert_eq!(answer.json()["scope"], "openid");
@@ -91,8 +94,18 @@ async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
         200
     );
     let chosen = format!("{}&organisation={}", denied.path, scene.school);
+    assert!(scene.open(&chosen).await.location.starts_with("/device?"));
     assert!(scene.confirm(&chosen).await.location.starts_with("/device?"));
+    assert_eq!(scene.open(&format!("/device?code={}", denied.user_code)).await.location, "");
     assert_eq!(error_of(&scene.poll(&tool, &denied.device_code).await), "access_denied");
+
+    // The person cannot choose another organisation than the program has named.
+    let by_name = scene.call(&tool, "device", &[OPENID[0], ("organisation", "Trust")]).await;
+    assert_eq!(error_of(&by_name), "invalid_request");
+    let named = scene.start_device(&tool, &[OPENID[0], ("organisation", &scene.trust)]).await;
+    scene.confirm(&format!("{}&organisation={}", named.path, scene.school)).await;
+    let tokens = Tokens::of(&scene.poll(&tool, &named.device_code).await);
+    assert_eq!(claims_of(&tokens.id)["organisation_id"], scene.trust);
 
     let strong = scene.start_device(&tool, &[OPENID[0], ("acr_values", "3")]).await;
     let challenge = scene.confirm(&strong.path).await;
@@ -168,4 +181,46 @@ async fn a_person_without_access_to_the_devices_api_learns_what_to_ask_for() {
     ];
     let answer = scene.post_as_ada(kernel::DEVICE_ANSWER_PATH, &error).await;
     assert!(answer.body.contains("Ask an administrator for access"), "{answer:?}");
+}
+
+/// The tool is an assistant too: all its access comes from one API.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_loss_of_access_reaches_an_approved_device_and_its_tokens() {
+    let mut scene = Scene::set().await;
+    let api = scene.register(json!({})).await;
+    scene.grant(&api, &scene.school, "editor").await;
+    let apis = json!([{ "application_id": api.id }]);
+    let settings = json!({ "device_grant": true, "apis": apis, "access_from_api": true });
+    let tool = scene.register(settings.clone()).await;
+    let school = format!("/api/organisations/{}", scene.school);
+    let suspension = [json!({ "status": "suspended" }), json!({ "status": "active" })];
+    let losses = [
+        (format!("{school}/members/{}", scene.ada), suspension.clone()),
+        (format!("/api/users/{}", scene.ada), suspension),
+        (school, [true, false].map(|archived| json!({ "archived": archived }))),
+        (
+            format!("/api/applications/{}", tool.id),
+            [json!({ "apis": [], "access_from_api": false }), settings],
+        ),
+    ];
+    for (path, [loss, repair]) in losses {
+        let approve = async || {
+            let started = scene.start_device(&tool, &[OPENID[0], ("resource", &api.id)]).await;
+            assert!(scene.confirm(&started.path).await.body.contains("signed in"), "{path}");
+            started.device_code
+        };
+        let tokens = Tokens::of(&scene.poll(&tool, &approve().await).await);
+        let approved = approve().await;
+
+        scene.owner.patch(&path, &loss).await.expect(200);
+        assert_eq!(error_of(&scene.poll(&tool, &approved).await), "invalid_grant", "{path}");
+        assert_eq!(scene.introspect(&api, &tokens.access).await["active"], false, "{path}");
+        assert_eq!(error_of(&scene.refresh(&tool, &tokens).await), "invalid_grant", "{path}");
+
+        scene.owner.patch(&path, &repair).await.expect(200);
+        scene.cookie = scene.platform.anonymous().sign_in_at_the_page(ADA, PASSWORD).await;
+        let path = scene.start_device(&tool, &[("resource", &api.id)]).await.path;
+        let is_asked = async || (scene.open(&path).await.status == 200).then_some(());
+        eventually("Ada has access again", is_asked).await;
+    }
 }
