@@ -28,6 +28,7 @@ mod moved_records;
 mod outcome;
 pub(crate) mod people;
 mod reachable_accounts;
+mod refused_addresses;
 pub(crate) mod revoke_tokens;
 pub(crate) mod rotate_token;
 pub(crate) mod scan_identifiers;

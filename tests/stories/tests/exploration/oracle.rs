@@ -121,6 +121,15 @@ impl Truth {
             new.needs_resume |=
                 answer != Some(index) && old.shown.is("active") && new.shown.is("suspended");
         }
+        // A refused update, too, tells Usher which address the holder has.
+        if let Some(own) = user.scim_id.filter(|_| answer.is_none() && user.is_active) {
+            let account = &self.accounts[own];
+            let is_listed = |address: &Address| self.directory_of(*address) == Some(provider);
+            let is_theirs = account.holder == Some(who) && account.provisioner == Some(provider);
+            let former = account.shown.address.filter(|address| *address != user.address);
+            let lost = former.filter(is_listed).filter(|_| is_theirs);
+            self.accounts[own].lost_addresses.extend(lost);
+        }
         let index = answer.ok_or(Stop::Refused)?;
         let account = before.accounts.get(index).unwrap_or(&self.accounts[index]);
         if self.is_foreign(account, provider) {

@@ -189,6 +189,7 @@ pub(crate) async fn note_sign_in(
     if let Some(is_in_doubt) = is_address_in_doubt.filter(|_| !account.is_platform_owner) {
         account.doubted_email_hash = is_in_doubt.then(|| exact_hash(&account.email));
         account.contested_email_hash.take_if(|_| !is_in_doubt);
+        account.given_up_email.take_if(|_| !is_in_doubt);
     }
     user::save(tx, &before, account).await
 }

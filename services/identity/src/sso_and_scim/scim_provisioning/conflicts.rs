@@ -1,7 +1,9 @@
 //! The conflicts of a SCIM record.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
-use kernel::Clock;
+use db::Transaction;
+use kernel::{Clock, Uuid};
+use sea_orm::{ColumnTrait as _, QueryFilter as _};
 
 use super::outcome::Refusal;
 use crate::{
@@ -12,17 +14,13 @@ use crate::{
     entity::{
         directory_binding::is_returning,
         directory_conflict::{Claimant, Model},
-        user,
+        scim_user, user,
     },
     sso_and_scim::candidates::{Account, Candidates},
 };
 
 pub(super) const USER_NAME_TAKEN: scim::Error =
     scim::Error::uniqueness("Another user has this userName.");
-
-/// The detail of a refusal that has suspended an account.
-pub(super) const SUSPENDED: &str = "An account that may belong to this inactive user is now suspended, \
-    and only an administrator can resume it. The conflict is listed on the directory's page in Usher.";
 
 /// Returns true if the active record of `claimant` may be another person's than that of the account, who had it `before`.
 pub(super) fn is_successor(
@@ -72,6 +70,21 @@ pub(super) fn of_existing(
 pub(super) fn has_same_external_id(one: &scim::User, other: &scim::User) -> bool {
     let canonical = |record: &scim::User| record.external_id.as_deref().map(identifiers::canonical);
     canonical(one) == canonical(other)
+}
+
+/// Returns the other user of the directory who has the wanted `userName`.
+pub(super) async fn user_name_holder(
+    tx: &Transaction,
+    stored: &scim_user::Model,
+    wanted: &scim::User,
+) -> Result<Option<Uuid>, Refusal> {
+    let hash = scim_user::caseless_hash(&wanted.user_name);
+    if hash == stored.user_name_hash {
+        return Ok(None);
+    }
+    let holder =
+        scim_user::of(stored.directory_id).filter(scim_user::Column::UserNameHash.eq(hash));
+    Ok(holder.one(&**tx).await?.map(|record| record.user_id))
 }
 
 /// Returns the refusal of a new user whose `userName` is taken.

@@ -4,7 +4,11 @@ use api::identity::v1::{DirectoryConflictKind, UserChange};
 use db::Transaction;
 use kernel::Uuid;
 
-use super::{Call, account_updates::Update, outcome::Refusal};
+use super::{
+    Call,
+    account_updates::Update,
+    outcome::{Refusal, Reply},
+};
 use crate::{
     accounts::users::suspension::add_cause,
     authentication::{
@@ -15,6 +19,7 @@ use crate::{
         user::{self, Cause, Status},
     },
     foundation::events::Actor,
+    sso_and_scim::candidates::Candidates,
 };
 
 impl Update<'_> {
@@ -43,6 +48,30 @@ impl Update<'_> {
         }
         Ok(())
     }
+}
+
+/// Refuses a new user. An inactive one still reports a leaver, so the accounts that may be theirs are suspended.
+pub(super) async fn refuse(
+    call: &Call<'_>,
+    tx: Transaction,
+    candidates: &Candidates,
+    mut refusal: Refusal,
+) -> Result<Reply, Refusal> {
+    let leavers = Vec::from_iter(candidates.possible_leavers(&[]));
+    if !candidates.claimant.is_active
+        && let Some(ended) = suspend_all(call, &tx, &leavers).await?
+    {
+        tx.commit().await?;
+        call.identity.mark_ended(&ended).await;
+        refusal.error.detail = if refusal.listed.is_some() {
+            "An account that may belong to this inactive user is now suspended, and only an administrator \
+            can resume it. The conflict is listed on the directory's page in Usher."
+        } else {
+            "This inactive user has no address at the domains. The account with their externalId is \
+            now suspended, and only an administrator can resume it."
+        };
+    }
+    Err(refusal)
 }
 
 /// Returns the second accounts in those of these conflicts that are open.

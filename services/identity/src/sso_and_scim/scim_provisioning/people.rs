@@ -19,7 +19,7 @@ use super::{
     deactivation, groups,
     late_deletes::defer_late_delete,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
-    reachable_accounts,
+    reachable_accounts, refused_addresses,
 };
 use crate::{
     Identity,
@@ -27,7 +27,7 @@ use crate::{
     domain::account_matching::{Identifier, State},
     entity::{
         directory, directory_binding, directory_conflict, directory_domain, domain_claim,
-        scim_user::{self, Column, Entity, Model, caseless_hash},
+        scim_user::{Column, Entity, Model, caseless_hash},
         user,
     },
     foundation::email_addresses::placeholder,
@@ -79,8 +79,11 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
     'rounds: for _ in 0..5 {
         let tx = call.identity.database.begin().await?;
         let (directory, domains) = lock_directory(&tx, call.directory).await?;
-        let email = reachable_accounts::address_of(record, &domains)?;
         let mut candidates = Candidates::of_record(&tx, &directory, &domains, record, true).await?;
+        let email = match reachable_accounts::address_of(record, &domains) {
+            Ok(email) => email,
+            Err(refusal) => return deactivation::refuse(call, tx, &candidates, refusal).await,
+        };
         let hash = caseless_hash(&record.user_name);
         for found in &mut candidates.accounts {
             let has_name = found.record.as_ref().is_some_and(|it| it.user_name_hash == hash);
@@ -130,15 +133,8 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 new
             }
             Err(conflict) => {
-                let mut refusal = conflicts::refusal(conflict);
-                let leavers = Vec::from_iter(candidates.possible_leavers(&[]));
-                if !record.active
-                    && let Some(ended) = deactivation::suspend_all(call, &tx, &leavers).await?
-                {
-                    commit(call, tx, Applied { ended, detail: "" }).await?;
-                    refusal.error.detail = conflicts::SUSPENDED;
-                }
-                return Err(refusal);
+                return deactivation::refuse(call, tx, &candidates, conflicts::refusal(conflict))
+                    .await;
             }
         };
         // A new user is in no group, so the provider would never remove them from a leaver's.
@@ -190,9 +186,12 @@ pub(super) async fn change(
 ) -> Result<Reply, Refusal> {
     let tx = call.identity.database.begin().await?;
     let (row, applied) = match write(call, &tx, id, Some(change), false).await {
-        Err(refusal) if refusal.deactivates => {
+        Err(refusal) if refusal.error.status < 500 => {
             drop(tx);
-            deactivate(call.identity, call.directory, id).await?;
+            refused_addresses::note(call, id, change).await?;
+            if refusal.deactivates {
+                deactivate(call.identity, call.directory, id).await?;
+            }
             return Err(refusal);
         }
         written => written?,
@@ -256,6 +255,7 @@ async fn write(
         None => Ok(scim::User { active: false, ..record }),
     };
     let mut after = apply(before.clone())?;
+    refused_addresses::forget(tx, &domains, &mut account, &before, change).await?;
     // A PATCH inherits what it leaves out. This has an `externalId`, or is inactive, only if the request says so.
     let stated = apply(scim::User { external_id: None, active: true, ..before.clone() })?;
     // A conflict may have refused an activation or an address, which the stored record therefore lacks.
@@ -265,7 +265,7 @@ async fn write(
     };
     let was_active = before.active || !refused.is_empty();
 
-    let holder = user_name_holder(tx, &stored, &after).await?;
+    let holder = conflicts::user_name_holder(tx, &stored, &after).await?;
     if holder.is_some() && !after.active {
         // A refusal would discard the deactivation.
         after.user_name.clone_from(&before.user_name);
@@ -357,20 +357,6 @@ async fn write(
     }
     directory_binding::save_record(tx, &directory, &account, Some(&stored), &row).await?;
     Ok((row, applied))
-}
-
-/// Returns the other user of the directory who has the wanted `userName`.
-async fn user_name_holder(
-    tx: &Transaction,
-    stored: &Model,
-    wanted: &scim::User,
-) -> Result<Option<Uuid>, Refusal> {
-    let hash = caseless_hash(&wanted.user_name);
-    if hash == stored.user_name_hash {
-        return Ok(None);
-    }
-    let holder = scim_user::of(stored.directory_id).filter(Column::UserNameHash.eq(hash));
-    Ok(holder.one(&**tx).await?.map(|it| it.user_id))
 }
 
 /// Returns a directory with its domains. Until the end of the transaction, nobody changes these, or deletes it.

@@ -13,6 +13,7 @@ use super::{
     BOB, Scene,
     conflicts::{NEW, user},
     identifiers::okta,
+    named,
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
 };
@@ -42,6 +43,11 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_repeated_deactivation_reaches_only_a_new_address,
     a_doubt_outlives_its_undecided_conflict,
+    a_refused_rename_gives_the_old_address_up,
+    #[long_on_postgres]
+    a_refused_leaver_is_suspended_by_their_identifier,
+    #[long_on_postgres]
+    an_inactive_predecessor_contests_no_address,
     one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed,
     a_doubt_ends_when_the_last_rival_has_another_address,
     #[long_on_postgres]
@@ -279,4 +285,46 @@ async fn an_invitee_joins_under_their_user_name_beside_another_email(test_infra:
         scene.fixture.sso_callback_of(&scene.issuer, Person::LinkToken("link".to_owned())).await;
     assert_eq!(scene.fixture.come_back(callback).await.unwrap().user.unwrap().id, bob);
     assert!(!is_in_doubt(&scene, &bob).await);
+}
+
+async fn a_refused_rename_gives_the_old_address_up(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let leaver = scene.create(user(NEW, &okta(1))).await;
+    scene.set_active(&leaver, false).await;
+    let ann = scene.employ(BOB, ANN, ANN).await;
+    let unlinked = scene.create(user(STAFF.0, &okta(2))).await;
+    assert_eq!(scene.patch(&unlinked, named(NEW)).await, 409);
+    assert_eq!(account_of(&scene, vouched("behind a broker", STAFF.0)).await, None);
+
+    for (address, status) in [(NEW, 409), ("ann@elsewhere.example", 400)] {
+        assert_eq!(scene.patch(&ann, named(address)).await, status);
+        assert_eq!(scene.patch(&ann, json!({"displayName": "Ann"})).await, 200);
+        assert!(is_in_doubt(&scene, &ann).await, "{address}");
+        // The provider takes the rename back, and says so by SCIM or by SSO.
+        if address == NEW {
+            assert_eq!(scene.patch(&ann, named(BOB)).await, 200);
+        } else {
+            account_of(&scene, vouched(ANN, BOB)).await.unwrap();
+        }
+        assert!(!is_in_doubt(&scene, &ann).await, "{address}");
+    }
+}
+
+async fn a_refused_leaver_is_suspended_by_their_identifier(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = account_of(&scene, vouched(ANN, STAFF.0)).await.unwrap();
+    for (active, status) in [(true, UserStatus::Active), (false, UserStatus::Suspended)] {
+        let renamed = json!({"userName": "ann@left.example", "externalId": ANN, "active": active});
+        assert_eq!(scene.post(&renamed).await, 400);
+        assert_eq!(scene.user(&ann).await.status(), status);
+    }
+}
+
+async fn an_inactive_predecessor_contests_no_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, ANN)).await;
+    let emails = json!([{"value": STAFF.0}]);
+    let former = json!({"userName": "alan", "externalId": ALAN, "emails": emails, "active": false});
+    assert_eq!(scene.post(&former).await, 409);
+    assert_eq!(account_of(&scene, vouched("behind a broker", STAFF.0)).await, Some(ann));
 }

@@ -106,6 +106,11 @@ async fn a_deactivation_applies_but_never_rebinds(test_infra: TestInfra) {
     scene.set_active(&ann, false).await;
     assert_eq!(scene.patch(&ann, json!({"externalId": "alan"})).await, 200);
     assert_eq!(scene.set_active(&ann, true).await, 409);
+
+    let nicknamed = scene.create(user(NEW, "byron")).await;
+    scene.set_active(&nicknamed, false).await;
+    assert_eq!(scene.patch(&nicknamed, json!({"externalId": okta(3)})).await, 200);
+    assert_eq!(scene.set_active(&nicknamed, true).await, 409);
 }
 
 async fn nicknames_change_and_give_way_to_a_stable_external_id(test_infra: TestInfra) {
@@ -280,13 +285,17 @@ async fn new_identifiers_spare_a_reactivated_leaver_and_a_restated_one(test_infr
     let ray = scene.create(user("ray@staff.example", &okta(4))).await;
     scene.set_active(&ray, false).await;
     scene.store(&ray, Column::ProvisionedBy, Expr::value(None::<kernel::Uuid>)).await;
+    // Only his subject tells this leaver from a successor.
+    let max = scene.create(named("max@staff.example")).await;
+    account_of(&scene, vouched(&okta(5), "max@staff.example")).await.unwrap();
+    scene.set_active(&max, false).await;
     assert_eq!(scene.patch(&ada, user(STAFF.0, &okta(11))).await, 409);
     assert_eq!(scene.resolve(NewIdentifiers).await, "OK");
 
     assert_eq!(scene.set_active(&leaver, true).await, 200);
     assert_eq!(account_of(&scene, vouched("alan", NEW)).await, None);
     assert_eq!(scene.patch(&bob, user(BOB, &okta(12))).await, 200);
-    for id in [&leaver, &bob, &ray] {
+    for id in [&leaver, &bob, &ray, &max] {
         assert_eq!(scene.patch(id, json!({"externalId": ALAN, "active": true})).await, 409);
     }
 }
