@@ -33,7 +33,7 @@ testkit::on_both_databases!(
     attributes_reach_an_application_only_from_roots_that_book_it,
 );
 
-fn limited() -> CreateApplicationRequest {
+pub(crate) fn limited() -> CreateApplicationRequest {
     CreateApplicationRequest { limited: true, ..new(&PLATFORM.to_string()) }
 }
 

@@ -6,8 +6,12 @@ use testkit::TestInfra;
 
 use super::{accept, application, create, invite, invite_with, request_for};
 use crate::{
-    applications::tests::{create as create_application, new},
+    applications::{
+        bookings::tests::{book, cancel, limited},
+        tests::{create as create_application, new},
+    },
     testing::{Account, TestService, reason, violations},
+    tree::organisations::tests::{move_organisation, preview},
 };
 
 testkit::on_both_databases!(
@@ -15,6 +19,8 @@ testkit::on_both_databases!(
     a_default_that_cannot_be_offered_is_left_out,
     a_member_and_a_repeated_row_are_judged_without_the_default,
     only_a_usable_application_is_a_default,
+    #[long_on_postgres]
+    a_default_ends_with_a_move_and_pauses_without_a_booking,
 );
 
 struct Scene {
@@ -167,6 +173,33 @@ async fn only_a_usable_application_is_a_default(test_infra: TestInfra) {
         };
         assert_eq!(reason(owner.organisations().create_organisation(request).await), expected);
     }
+}
+
+async fn a_default_ends_with_a_move_and_pauses_without_a_booking(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, assets } = Scene::set(test_infra).await;
+    let staff = fixture.platform_owner().await;
+    let request = CreateApplicationRequest { assign_on_invite: true, ..limited() };
+    let created = staff.applications().create_application(request).await.unwrap();
+    let booked = created.into_inner().application.unwrap().id;
+    book(&staff, &booked, &root).await.unwrap();
+    set_default(&owner, &root, &booked).await.unwrap();
+    let invited = invite(&owner, &root, "ada@example.com", &[]).await.unwrap();
+    assert_eq!(invited.application_id, booked);
+    cancel(&staff, &booked, &root).await.unwrap();
+    assert_eq!(invite(&owner, &root, "bob@example.com", &[]).await.unwrap().application_id, "");
+    accept(&fixture.person("ada@example.com"), &invited.id).await.unwrap();
+
+    // The new root's default counts, because the school's own stays with the old root.
+    set_default(&owner, &school, &assets).await.unwrap();
+    let (buyer, other_root) = fixture.root("other").await;
+    let theirs = application(&fixture, &other_root, "Timetable", true).await;
+    set_default(&buyer, &other_root, &theirs).await.unwrap();
+    let etag = preview(&staff, &school, &other_root).await.unwrap().etag;
+    move_organisation(&staff, &school, &other_root, &etag).await.unwrap();
+    assert_eq!(
+        invite(&buyer, &school, "eve@example.com", &[]).await.unwrap().application_id,
+        theirs
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

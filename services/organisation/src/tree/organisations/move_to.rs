@@ -164,8 +164,14 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
         .in_subquery(applications.clone())
         .and(Access::OrganisationId.in_subquery(inside()));
     let is_for_lost = Request::ApplicationId
-        .in_subquery(applications)
+        .in_subquery(applications.clone())
         .and(Request::OrganisationId.in_subquery(inside()));
+    // Such a default would hide the one that the new parent passes down.
+    Update::keeping_etag(organisation::Entity, Column::Id.in_subquery(inside()))
+        .set(Column::DefaultApplicationId, None::<Uuid>)
+        .filter(Column::DefaultApplicationId.in_subquery(applications))
+        .exec_without_feed(change)
+        .await?;
     let difference = withdrawal::delete_access(change, is_lost).await?;
     let withdrawn = difference.0.len();
     consequences::apply(change, difference, Cause::Move(is_for_lost)).await?;
