@@ -45,6 +45,8 @@ pub(crate) enum Kind<'a> {
     MembershipEnded,
     /// The member has lost the organisation's role with this key, but not their membership.
     RoleLost(&'a str),
+    /// The membership has got an end, or an earlier one.
+    TimeLost,
     /// The member's access to this application was withdrawn.
     AccessWithdrawn(Uuid),
     /// The member has lost a role in this application, but not their access.
@@ -86,6 +88,7 @@ impl<'a> Kind<'a> {
             Self::MemberLeft => "member_left".to_owned(),
             Self::MembershipEnded => "membership_ended".to_owned(),
             Self::RoleLost(key) => format!("role_lost:{}", key.to_ascii_lowercase()),
+            Self::TimeLost => "time_lost".to_owned(),
             Self::AccessWithdrawn(application) => format!("access_withdrawn:{application}"),
             Self::AccessReduced(application) => format!("access_reduced:{application}"),
             Self::RequestOverruled => "request_overruled".to_owned(),
@@ -105,7 +108,8 @@ impl<'a> Kind<'a> {
 }
 
 /// The beginnings of the stored forms of the kinds in which somebody has taken a right away.
-const LOSSES: [&str; 4] = ["member_excluded", "role_lost:", "access_withdrawn:", "access_reduced:"];
+const LOSSES: [&str; 5] =
+    ["member_excluded", "role_lost:", "time_lost", "access_withdrawn:", "access_reduced:"];
 
 /// Writes facts whose membership, person, application or organisation the change has locked or inserted.
 ///

@@ -300,7 +300,7 @@ async fn take_losses(change: &Change<'_>, difference: &Difference) -> Result<(),
         let loss = match effect {
             Effect::Updated { before, roles, earlier_end } => {
                 if let Some(end) = *earlier_end {
-                    waiting::take(change, *member, &Loss::TimeAfter(end)).await?;
+                    endings::end_pending_after(change, *member, end).await?;
                 }
                 Loss::between(change, *member, before, roles).await?
             }

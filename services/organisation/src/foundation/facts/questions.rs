@@ -87,7 +87,7 @@ pub(crate) async fn has_reduced_access(
         || reductions.one(connection).await?.is_some())
 }
 
-/// Returns where each of these people has lost their membership, a role or access, after the identifier `since` was made.
+/// Returns where each of these people has lost a right or time, after the identifier `since` was made.
 pub(crate) async fn losses_since(
     connection: &db::Connection,
     people: Vec<Uuid>,

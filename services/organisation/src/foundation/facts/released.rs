@@ -89,7 +89,7 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
             (did(&[ApplicationsWithdrawAccess]).and(is_about_access(application)), vec![])
         }
         // No single record shows it: see `last_reduction`.
-        Kind::AccessReduced(_) => return None,
+        Kind::AccessReduced(_) | Kind::TimeLost => return None,
         Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
         Kind::ShapedBy(caller) => {
             let changes_default = did(&[ApplicationsUpdate, OrganisationsUpdate])

@@ -237,17 +237,34 @@ async fn an_import_leaves_out_a_person_who_was_removed_since_its_upload(test_inf
         owner.memberships().remove_membership(request).await.unwrap();
     };
     remove("0@example.com", &school).await;
-    let import = upload(&owner, &school, people(3)).await.unwrap();
+    let import = upload(&owner, &school, people(5)).await.unwrap();
     wait(&owner, &import.id, State::Ready).await;
     remove("1@example.com", &root).await;
     remove("2@example.com", &office).await;
+    // A last day is a loss, and a further role is none.
+    for (email, field) in [("3@example.com", "expires_at"), ("4@example.com", "roles")] {
+        let membership = Membership {
+            organisation_id: root.clone(),
+            user_id: fixture.member(email, &root, &["user"]).await.id.to_string(),
+            roles: vec!["user".to_owned(), "approver".to_owned()],
+            expires_at: Some(api::timestamp(fixture.now() + Duration::days(1))),
+            ..Default::default()
+        };
+        let request = UpdateMembershipRequest {
+            membership: Some(membership),
+            update_mask: Some(prost_types::FieldMask { paths: vec![field.to_owned()] }),
+            ..Default::default()
+        };
+        owner.memberships().update_membership(request).await.unwrap();
+    }
 
     start(&owner, &import.id).await.unwrap();
-    assert_eq!(wait(&owner, &import.id, State::Finished).await.invited_rows, 2);
+    assert_eq!(wait(&owner, &import.id, State::Finished).await.invited_rows, 3);
     let refused = rows(&owner, &import.id, &[RowState::Refused]).await;
+    let refused = Vec::from_iter(refused.iter().map(|row| (&*row.email, &*row.reason)));
     assert_eq!(
-        (&*refused[0].email, &*refused[0].reason),
-        ("1@example.com", "INVITATION_SUPERSEDED")
+        refused,
+        ["1@example.com", "3@example.com"].map(|email| (email, "INVITATION_SUPERSEDED"))
     );
 }
 

@@ -19,7 +19,7 @@ use crate::{
         draft::{Destinations, Draft},
         store::create_one,
     },
-    shared_rules::offers::{self, join_links},
+    shared_rules::offers::join_links,
 };
 
 /// Invitations that the join links of one root send to one address within a day.
@@ -53,7 +53,6 @@ pub(crate) async fn use_link(
     if domains.as_ref().is_some_and(|domains| !domains.contains(&email.domain())) {
         return Err(Error::DomainNotAllowed { domain: email.domain().to_owned() });
     }
-    offers::require_address(service.database.read(), &conditions.policy, email.as_str()).await?;
     service.count_join(&link, ip).await?;
 
     let answer_at = Instant::now() + MIN_ANSWER_TIME;

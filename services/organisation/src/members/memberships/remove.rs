@@ -13,7 +13,7 @@ use crate::{
     entity::{
         ancestor,
         membership::{self, Column},
-        onboarding, organisation, reach,
+        onboarding, organisation, reach, removal,
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::MemberKey},
@@ -33,7 +33,8 @@ const MAX_MEMBERSHIPS_BELOW: usize = 100;
 /// requests at the organisation and below it end, too. The account stays. For a day, a removal by
 /// another person can be undone.
 ///
-/// With `recursive`, the memberships below end too, except those whose own removal would be refused.
+/// With `recursive`, the memberships below end too, except those whose own removal would be refused. Earlier
+/// moves there can then no longer be undone.
 ///
 /// Needs `members.remove` at the organisation and every permission of the member's roles. Members can
 /// leave, except for the last owner of a root. Only a group ends a membership in which it gives a role.
@@ -88,13 +89,16 @@ pub(crate) async fn remove(
         }
         memberships_below.push(entry);
     }
-    // An invitation to another organisation below would bring the leaver back.
+    if recursive {
+        removal::delete_moves(&change, subject, organisation).await?;
+    }
+    // An invitation or a join link of another organisation below would bring the leaver back.
     if was_no_member
         && (memberships_below.iter().any(|it| it.is_removed)
             || !is_leaving
                 && ends_awaited(call, &change, &rights, (subject, organisation), &offered).await?)
     {
-        endings::end_pending_below(&change, (subject, organisation)).await?;
+        endings::exclude(&change, (subject, organisation)).await?;
     }
     let other_organisations = match call.acts_only_in.is_some() {
         true => Vec::new(),

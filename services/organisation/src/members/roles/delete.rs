@@ -7,7 +7,7 @@ use super::{VisibleRole, reserved_definitions, usage};
 use crate::{
     Organisations,
     domain::role::{BuiltIn, Role, RoleKey, Roles},
-    entity::{join_link, membership, membership_role, organisation, role},
+    entity::{join_link, membership, membership_role, organisation, removal, role},
     error::Error,
     foundation::{
         audit::write::Record,
@@ -95,6 +95,7 @@ async fn delete_step(
         (None, None) => {}
     }
     join_link::revoke_offering(&change, &found.role, change.now).await?;
+    removal::delete_naming(&change, &found.role).await?;
     let outdated = writers::roles::delete(&change, &found.role).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional(api::events::ROLE_DELETED, id, &event)]).await?;

@@ -18,6 +18,7 @@ use crate::{
     },
     foundation::{
         change::Change,
+        facts::{self, Fact, Kind},
         grants::{MemberKey, last_owner, withdrawal},
     },
     outbound::webhooks,
@@ -44,8 +45,29 @@ pub(crate) async fn end(
 }
 
 /// Ends all that waits for a person at an organisation and below it.
-pub(crate) async fn end_pending_below(change: &Change<'_>, member: MemberKey) -> Result<(), DbErr> {
+pub(super) async fn end_pending_below(change: &Change<'_>, member: MemberKey) -> Result<(), DbErr> {
     waiting::take(change, member, &Loss::Membership).await
+}
+
+/// Ends all that would make a member one again after their new end.
+pub(crate) async fn end_pending_after(
+    change: &Change<'_>,
+    member @ (subject, organisation): MemberKey,
+    end: Time,
+) -> Result<(), DbErr> {
+    waiting::take(change, member, &Loss::TimeAfter(end)).await?;
+    facts::write(change, &[Fact { kind: Kind::TimeLost, subject, organisation, at: change.now }])
+        .await
+}
+
+/// Removes a person from an organisation where they have no membership. That counts below it like any other removal.
+pub(crate) async fn exclude(
+    change: &Change<'_>,
+    member @ (subject, organisation): MemberKey,
+) -> Result<(), DbErr> {
+    end_pending_below(change, member).await?;
+    let kind = Kind::MemberExcluded;
+    facts::write(change, &[Fact { kind, subject, organisation, at: change.now }]).await
 }
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.

@@ -73,7 +73,8 @@ pub(super) async fn take(
             // A row names only an address, so the import looks for the facts of this loss when it gets there.
             Place::ImportRow => {}
             Place::Invitation => revoke_invitations(change, scope, top, loss).await?,
-            // Only an invitation can begin a membership again after its end. The end itself withdraws the requests.
+            Place::AccessRequest => end_requests(change, scope, top, loss).await?,
+            // The remaining places cannot begin this membership again after its end.
             _ if matches!(loss, Loss::TimeAfter(_)) => {}
             // The decision has changed these rows itself.
             Place::DormantRole => {}
@@ -81,7 +82,6 @@ pub(super) async fn take(
             Place::Removal if matches!(loss, Loss::Membership) => {}
             Place::Removal => trim_removals(change, scope, top, loss).await?,
             Place::LapsedMembership => trim_lapsed(change, scope, top, loss).await?,
-            Place::AccessRequest => end_requests(change, scope, top, loss).await?,
         }
     }
     Ok(())
@@ -154,11 +154,11 @@ async fn revoke_invitations(
         let ends = match *loss {
             // An administrator can still resend an expired one. The facts keep the invitee from renewing it.
             Loss::Membership => row.state == State::Pending,
-            // Up to the end, an acceptance only adds roles. After it, the person would be a member again.
+            // After the end, an acceptance would make the person a member again. That holds even if the link expires
+            // earlier, because a resend or an approval can delay the acceptance.
             Loss::TimeAfter(end) => {
                 row.organisation_id == top
                     && row.state == State::Pending
-                    && row.expires_at > end
                     && row.validity().lasts_beyond(end)
             }
             // The application may assign its default role by the time of the acceptance.
@@ -178,7 +178,12 @@ async fn trim_removals(
     top: Uuid,
     loss: &Loss<'_>,
 ) -> Result<(), DbErr> {
-    for row in scope.removals(change.now).lock_exclusive().all(change.connection()).await? {
+    use removal::Column::{MovedTo, OrganisationId, SubjectId};
+    // A move has carried the rights here, so its undo would bring them back at the old organisation.
+    let is_reached =
+        scope.contains(SubjectId, OrganisationId).or(scope.contains(SubjectId, MovedTo));
+    let reached = removal::undoable(change.now).filter(is_reached).order_by_asc(OrganisationId);
+    for row in reached.lock_exclusive().all(change.connection()).await? {
         let holding = Holding::of_removal(change, &row).await?;
         if matches!(loss, Loss::Permissions(..)) && loss.is_in(&holding) {
             removal::Entity::delete_by_id((row.subject_id, row.organisation_id))
@@ -188,8 +193,8 @@ async fn trim_removals(
             let kept = Expr::value(Vec::from_iter(kept.iter().map(Uuid::to_string)).join(" "));
             let update = removal::Entity::update_many()
                 .col_expr(removal::Column::ApplicationRoles, kept)
-                .filter(removal::Column::SubjectId.eq(row.subject_id))
-                .filter(removal::Column::OrganisationId.eq(row.organisation_id));
+                .filter(SubjectId.eq(row.subject_id))
+                .filter(OrganisationId.eq(row.organisation_id));
             update.exec(change.connection()).await?;
         }
     }
@@ -226,6 +231,12 @@ async fn end_requests(
         let organisation = row.organisation_id;
         let ends = match *loss {
             Loss::Membership => true,
+            // The end itself withdraws all other requests, which only add to a membership.
+            Loss::TimeAfter(end) => {
+                organisation == top
+                    && row.invitation_id.is_some()
+                    && Holding::of_request(change, &row).await?.validity.lasts_beyond(end)
+            }
             Loss::Application(id, _) if organisation == top => {
                 requests::application_of(change, &row).await? == Some(id)
             }

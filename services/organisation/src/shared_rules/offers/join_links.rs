@@ -136,6 +136,9 @@ async fn would_bring_back(
     let ended = facts::ended_memberships(connection, &[person]).await?;
     for place in organisation::chain(connection, offer.organisation_id).await? {
         let key = (person, place.id);
+        if facts::was_excluded(connection, key).await? {
+            return Ok(true);
+        }
         let Some(member) = Member::read(connection, person, place.id).await? else {
             if ended.contains(&key) {
                 return Ok(true);
@@ -144,7 +147,7 @@ async fn would_bring_back(
         };
         let holding = member.holding();
         let has_expired = holding.validity.expires_at.is_some_and(|end| end <= now);
-        if has_expired || holding.is_suspended || facts::was_excluded(connection, key).await? {
+        if has_expired || holding.is_suspended {
             return Ok(true);
         }
         for role in RoleKey::parse_stored(&offer.roles) {

@@ -1,12 +1,12 @@
 //! A removal can be undone for a day, unless the membership would have ended or the member has left since.
 
 use kernel::Time;
-use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
+use sea_orm::{ExprTrait as _, QuerySelect as _, Select, entity::prelude::*};
 
 use super::{Column, Entity};
 use crate::{
     domain::MAX_UNDO_TIME,
-    entity::{ancestor, membership, organisation},
+    entity::{ancestor, membership, organisation, role},
 };
 
 /// Selects the removals that can be undone. The membership would not have ended by itself.
@@ -35,6 +35,41 @@ pub(crate) async fn delete_after_leaving(
         let memberships = deleted.iter().map(|it| (it.organisation_id, it.joined_at));
         is_obsolete = is_move_to(&Vec::from_iter(memberships));
     }
+}
+
+/// Deletes a person's moves within a subtree, from all of which they are removed. An undo would return what they carried.
+pub(crate) async fn delete_moves(
+    connection: &db::Connection,
+    subject: Uuid,
+    top: Uuid,
+) -> Result<(), DbErr> {
+    let moves = Entity::delete_many()
+        .filter(Column::SubjectId.eq(subject))
+        .filter(ancestor::is_within(Column::OrganisationId, top))
+        .filter(ancestor::is_within(Column::MovedTo, top));
+    moves.exec(connection).await.map(drop)
+}
+
+/// Deletes the removals that name a role which is being deleted. Their undo would give the next role with its key.
+pub(crate) async fn delete_naming(
+    connection: &db::Connection,
+    role: &role::Model,
+) -> Result<(), DbErr> {
+    // Removals name an application's roles by identifier, and a built-in role takes its key back.
+    if role.is_application_role || role.replaces().is_some() {
+        return Ok(());
+    }
+    let below = Entity::find().filter(ancestor::is_within(Column::OrganisationId, role.owner_id));
+    let below =
+        below.select_only().columns([Column::SubjectId, Column::OrganisationId, Column::Roles]);
+    let mut rows: Vec<(Uuid, Uuid, String)> = below.into_tuple().all(connection).await?;
+    rows.retain(|(.., keys)| keys.split(' ').any(|key| key.eq_ignore_ascii_case(&role.key)));
+    for batch in rows.chunks(1_000) {
+        let key = Expr::tuple([Column::SubjectId, Column::OrganisationId].map(Column::into_expr));
+        let named = batch.iter().map(|(subject, organisation, _)| (*subject, *organisation));
+        Entity::delete_many().filter(key.in_tuples(named)).exec(connection).await?;
+    }
+    Ok(())
 }
 
 /// Deletes the removals of a subtree that leaves its root. Under the new one, the keys of their roles mean other roles.

@@ -10,7 +10,10 @@ use super::{
     snapshot::{Held, Snapshot},
     steps::{Kind, Step},
 };
-use crate::{domain::permission::Permission, entity::organisation::PLATFORM};
+use crate::{
+    domain::permission::Permission,
+    entity::{access_request, invitation::State, organisation::PLATFORM},
+};
 
 pub(super) type Outcome = Result<(), String>;
 
@@ -41,6 +44,7 @@ impl World {
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
             no_role_outlasts_its_invitation(step, before, after)?;
+            no_older_offer_outlasts_a_last_day(step, before, after)?;
             self.no_stranger_was_affected(step, before, after)?;
         }
         self.ledger.nothing_returned(step, before, after)?;
@@ -227,6 +231,28 @@ fn no_role_outlasts_its_invitation(step: &Step, before: &Snapshot, after: &Snaps
     require(!has_gained || starts_in_time && ends_in_time, || {
         "a role outlasts its invitation".to_owned()
     })
+}
+
+/// After a member has got an earlier end, no invitation can make them a member beyond it, with or without an approval.
+fn no_older_offer_outlasts_a_last_day(step: &Step, before: &Snapshot, after: &Snapshot) -> Outcome {
+    let key = (step.subject, step.at);
+    let end_in = |now: &Snapshot| now.memberships.get(&key).and_then(|held| held.expires_at);
+    let is_earlier = |end: &_| end_in(before).is_none_or(|former| *end < former);
+    let end = end_in(after).filter(is_earlier).filter(|_| step.kind == Kind::SetValidity);
+    let Some(end) = end else { return Ok(()) };
+    for offer in
+        after.invitations.iter().filter(|offer| (offer.invitee_id, offer.organisation_id) == key)
+    {
+        let awaits_approval = after.requests.iter().any(|request| {
+            request.invitation_id == Some(offer.id)
+                && request.state_at(after.now) == access_request::State::Pending
+        });
+        let is_open = awaits_approval || offer.state_at(after.now) == State::Pending;
+        require(!is_open || !offer.validity().lasts_beyond(end), || {
+            "an invitation outlasts a last day".to_owned()
+        })?;
+    }
+    Ok(())
 }
 
 /// Returns true if a member has a role that they did not have, or has it at a time at which they did not.

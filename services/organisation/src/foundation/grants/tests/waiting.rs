@@ -4,6 +4,7 @@ mod checking;
 mod dates;
 mod orphans;
 mod taking;
+mod undoing;
 
 use api::organisation::v1::*;
 use testkit::TestInfra;
@@ -127,6 +128,34 @@ impl Scene {
             ..Default::default()
         };
         by.memberships().remove_membership(request).await.map(drop)
+    }
+
+    async fn move_member(&self, who: &Account, from: &str, to: &str) {
+        let request = MoveMembershipRequest {
+            organisation_id: from.to_owned(),
+            user_id: who.id.to_string(),
+            new_organisation_id: to.to_owned(),
+            ..Default::default()
+        };
+        self.owner.memberships().move_membership(request).await.unwrap();
+    }
+
+    /// Requests a role in the application, and returns the identifier of the request.
+    async fn ask(&self, who: &Account, at: &str, role: &str) -> String {
+        let request = CreateAccessRequestRequest {
+            organisation_id: at.to_owned(),
+            application_id: self.payroll.clone(),
+            role: role.to_owned(),
+            ..Default::default()
+        };
+        let created = who.access_requests().create_access_request(request).await.unwrap();
+        created.into_inner().access_request.unwrap().id
+    }
+
+    async fn state_of(&self, request: &str) -> AccessRequestState {
+        let request = GetAccessRequestRequest { id: request.to_owned() };
+        let found = self.owner.access_requests().get_access_request(request).await.unwrap();
+        found.into_inner().access_request.unwrap().state()
     }
 
     async fn undo(&self, who: &Account, at: &str) -> Result<(), Status> {

@@ -94,6 +94,15 @@ async fn a_link_needs_domains_or_an_approval_and_no_required_names(test_infra: T
     assert_eq!(scene.enter(&link, "bob@trust.example").await, "JOIN_LINK_PAUSED");
     assert_eq!(scene.get(&link).await.obstacle, "JOIN_LINK_UNRESTRICTED");
 
+    let api = CreateApplicationRequest {
+        redirect_urls: Vec::new(),
+        ..crate::applications::tests::new(root)
+    };
+    let api = scene.owner.applications().create_application(api).await.unwrap().into_inner();
+    let to_api =
+        CreateJoinLinkRequest { application_id: api.application.unwrap().id, ..scene.request() };
+    assert_eq!(reason(create(teacher, to_api).await), "APPLICATION_WITHOUT_REDIRECT");
+
     let link = scene.link().await;
     policy(fixture, root, |row| row.required_fields = "institution".to_owned()).await;
     assert_eq!(reason(create(teacher, scene.request()).await), "JOIN_LINK_FIELDS_REQUIRED");

@@ -57,6 +57,14 @@ async fn a_removed_or_suspended_account_needs_a_personal_invitation(test_infra: 
     let other_school = fixture.organisation(owner, "other", root).await;
     let beside = fixture.member("beside@school.example", &other_school, &["user"]).await;
     scene.remove(&beside, &other_school).await;
+    let from_all = fixture.member("all@school.example", &other_school, &["user"]).await;
+    let request = RemoveMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: from_all.id.to_string(),
+        recursive: true,
+        ..Default::default()
+    };
+    owner.memberships().remove_membership(request).await.unwrap();
 
     // A suspension counts even without its fact.
     let key = (suspended.id, root.parse::<Uuid>().unwrap(), "member_excluded".to_owned());
@@ -65,7 +73,7 @@ async fn a_removed_or_suspended_account_needs_a_personal_invitation(test_infra: 
 
     // The link is newer than all these decisions.
     let link = scene.link().await;
-    for person in [&removed, &above, &suspended, &resumed] {
+    for person in [&removed, &above, &suspended, &resumed, &from_all] {
         scene.is_ignored(&link, &person.email).await;
     }
     scene.join(&link, &beside.email).await;
@@ -120,12 +128,17 @@ async fn a_lost_role_does_not_return(test_infra: TestInfra) {
     }
     let promoted = fixture.member("promoted@school.example", school, &["user"]).await;
     scene.set_roles(&promoted, school, &["teacher"]).await;
+    let forgiven = fixture.member("forgiven@school.example", root, &["pupil"]).await;
+    for role in ["user", "pupil"] {
+        scene.set_roles(&forgiven, root, &[role]).await;
+    }
 
     let link = scene.link().await;
     for person in [&demoted, &above, &withdrawn, &reduced] {
         scene.is_ignored(&link, &person.email).await;
     }
     scene.join(&link, &promoted.email).await;
+    scene.join(&link, &forgiven.email).await;
 
     // Earlier releases have only the audit record of a lost role. This one keeps a fact when that is pruned.
     let key = (demoted.id, school.parse::<Uuid>().unwrap(), "role_lost:pupil".to_owned());

@@ -1,10 +1,10 @@
-//! An offer gives no role outside its dates, even to a member who has other ones.
+//! An offer gives no role outside its own dates, and no membership after a later decision about the last day.
 
 use api::organisation::v1::*;
 use kernel::Duration;
 use testkit::TestInfra;
 
-use super::{Scene, texts};
+use super::{Scene, mask, texts};
 use crate::{
     invitations::tests::{accept, get, invite_with, policy},
     testing::{Account, reason},
@@ -13,6 +13,11 @@ use crate::{
 testkit::on_both_databases!(
     a_permanent_member_gets_no_role_outside_the_offered_dates,
     an_approval_gives_no_role_outside_the_offered_dates,
+    #[long_on_postgres]
+    a_last_day_revokes_the_invitation_that_would_outlast_it,
+    a_last_day_withdraws_the_acceptance_that_awaits_approval,
+    #[long_on_postgres]
+    a_moved_member_takes_their_last_day_along,
 );
 
 /// Offers the role `admin` at the school. The dates are minutes from now.
@@ -59,4 +64,68 @@ async fn an_approval_gives_no_role_outside_the_offered_dates(test_infra: TestInf
     let approved = owner.access_requests().approve_access_request(request).await;
     assert_eq!(reason(approved), "MEMBERSHIP_OUTLASTS_OFFER");
     assert!(!fixture.allows(&bob, school, "members.update").await);
+}
+
+async fn end_after(scene: &Scene, who: &Account, at: &str, minutes: i64) {
+    let membership = Membership {
+        organisation_id: at.to_owned(),
+        user_id: who.id.to_string(),
+        expires_at: Some(api::timestamp(scene.fixture.now() + Duration::minutes(minutes))),
+        ..Default::default()
+    };
+    let request = UpdateMembershipRequest {
+        membership: Some(membership),
+        update_mask: mask(&["expires_at"]),
+        ..Default::default()
+    };
+    scene.owner.memberships().update_membership(request).await.unwrap();
+}
+
+async fn a_last_day_revokes_the_invitation_that_would_outlast_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    let bob = fixture.member("bob@example.com", school, &["user"]).await;
+    fixture.grant(&bob, root.parse().unwrap(), &["user"]).await;
+    let older = scene.offer(owner, school, &bob.email, "user", &["chief"]).await;
+    end_after(&scene, &bob, root, 100).await;
+    assert!(!scene.is_revoked(&older).await, "the end concerns one membership");
+    end_after(&scene, &bob, school, 100_000).await;
+    assert_eq!(reason(accept(&bob, &older.id).await), "INVITATION_REVOKED");
+
+    let shorter = offer(&scene, &bob, None, Some(50)).await;
+    end_after(&scene, &bob, school, 60).await;
+    assert_eq!(get(owner, &shorter).await.state(), InvitationState::Pending);
+    end_after(&scene, &bob, school, 40).await;
+    let newer = scene.offer(owner, school, &bob.email, "user", &["chief"]).await;
+    end_after(&scene, &bob, school, 200).await;
+    assert!(!scene.is_revoked(&newer).await, "a later end takes nothing away");
+}
+
+async fn a_last_day_withdraws_the_acceptance_that_awaits_approval(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    policy(fixture, school, |policy| policy.approval_required = true).await;
+    let bob = fixture.member("bob@example.com", school, &["user"]).await;
+    fixture.grant(&bob, root.parse().unwrap(), &["user"]).await;
+    let invitation = offer(&scene, &bob, None, None).await;
+    accept(&bob, &invitation).await.unwrap();
+    let joining = get(owner, &invitation).await.access_request_id;
+    let asking = scene.ask(&bob, school, "viewer").await;
+
+    end_after(&scene, &bob, root, 100).await;
+    assert_eq!(scene.state_of(&joining).await, AccessRequestState::Pending);
+    end_after(&scene, &bob, school, 100).await;
+    assert_eq!(scene.state_of(&joining).await, AccessRequestState::Withdrawn);
+    assert_eq!(scene.state_of(&asking).await, AccessRequestState::Pending);
+}
+
+async fn a_moved_member_takes_their_last_day_along(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    let bob = fixture.member("bob@example.com", &office, &["user"]).await;
+    let older = offer(&scene, &bob, None, None).await;
+    end_after(&scene, &bob, &office, 100).await;
+    scene.move_member(&bob, &office, school).await;
+    assert_eq!(reason(accept(&bob, &older).await), "INVITATION_REVOKED");
 }

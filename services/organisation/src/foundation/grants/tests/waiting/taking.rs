@@ -4,11 +4,14 @@ use api::organisation::v1::*;
 use kernel::Duration;
 use testkit::TestInfra;
 
-use super::{Scene, mask, texts};
+use super::{Scene, texts};
 use crate::{
     applications::bookings::tests::{book, cancel, create_limited},
     directory_groups::groups::tests::create_mapping,
-    invitations::tests::{accept, invite_with, policy, renew},
+    invitations::{
+        expire::expire,
+        tests::{accept, policy, reissue, renew},
+    },
     testing::reason,
 };
 
@@ -18,13 +21,15 @@ testkit::on_both_databases!(
     a_lost_application_role_is_no_longer_offered,
     a_demotion_ends_requests_and_undos,
     #[long_on_postgres]
-    a_last_day_revokes_the_invitation_that_would_outlast_it,
-    #[long_on_postgres]
     a_withdrawal_reaches_invitees_and_removed_members,
     a_withdrawal_outlasts_the_return_to_a_group,
     #[long_on_postgres]
     a_withdrawal_holds_during_a_cancelled_booking,
     a_withdrawal_wins_against_a_simultaneous_undo,
+    #[long_on_postgres]
+    a_withdrawal_spares_other_roles_below,
+    #[long_on_postgres]
+    a_removal_spares_other_undos_and_expired_invitations,
 );
 
 async fn a_demotion_revokes_the_invitations_that_would_undo_it(test_infra: TestInfra) {
@@ -45,47 +50,6 @@ async fn a_demotion_revokes_the_invitations_that_would_undo_it(test_infra: TestI
     assert_eq!(reason(accept(ada, &same.id).await), "INVITATION_REVOKED");
     assert_eq!(reason(renew(fixture, &expired).await), "INVITATION_REVOKED");
     accept(ada, &harmless.id).await.unwrap();
-}
-
-async fn a_last_day_revokes_the_invitation_that_would_outlast_it(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let Scene { fixture, owner, ada, root, school, .. } = &scene;
-    let start = fixture.service.clock.now();
-    let after = |hours| Some(api::timestamp(start + Duration::hours(hours)));
-    let end_after = async |hours| {
-        let membership = Membership {
-            organisation_id: root.clone(),
-            user_id: ada.id.to_string(),
-            expires_at: after(hours),
-            ..Default::default()
-        };
-        let request = UpdateMembershipRequest {
-            membership: Some(membership),
-            update_mask: mask(&["expires_at"]),
-            ..Default::default()
-        };
-        owner.memberships().update_membership(request).await.unwrap();
-    };
-    let below = scene.offer(owner, school, &ada.email, "user", &["chief"]).await;
-    let older = scene.offer(owner, root, &ada.email, "user", &["chief"]).await;
-
-    end_after(1_000).await;
-    assert!(!scene.is_revoked(&older).await, "its link expires before the end");
-    end_after(10).await;
-    assert_eq!(reason(accept(ada, &older.id).await), "INVITATION_REVOKED");
-    assert!(!scene.is_revoked(&below).await, "the end concerns one membership");
-
-    let until_then = |offer: &mut Invitation| {
-        offer.roles = texts(&["approver"]);
-        offer.membership_expires_at = after(5);
-    };
-    let shorter = invite_with(owner, root, &ada.email, until_then).await.unwrap();
-    end_after(5).await;
-    accept(ada, &shorter.id).await.unwrap();
-
-    let newer = scene.offer(owner, root, &ada.email, "user", &["chief"]).await;
-    end_after(20).await;
-    assert!(!scene.is_revoked(&newer).await, "a later end takes nothing away");
 }
 
 async fn a_lost_application_role_is_no_longer_offered(test_infra: TestInfra) {
@@ -208,6 +172,11 @@ async fn a_withdrawal_outlasts_the_return_to_a_group(test_infra: TestInfra) {
     scene.set_roles_at(ada, school, &["admin", "approver"]).await.unwrap();
     scene.set_roles_at(ada, school, &["approver"]).await.unwrap();
     assert!(scene.is_revoked(&offer).await, "a group's role makes up for no direct one");
+
+    scene.set_roles_at(ada, school, &["user", "approver"]).await.unwrap();
+    let plain = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
+    scene.set_roles_at(ada, school, &["approver"]).await.unwrap();
+    assert!(!scene.is_revoked(&plain).await, "it does make up for `user`");
 }
 
 async fn a_withdrawal_holds_during_a_cancelled_booking(test_infra: TestInfra) {
@@ -238,4 +207,46 @@ async fn a_withdrawal_wins_against_a_simultaneous_undo(test_infra: TestInfra) {
         undone.unwrap();
         assert_eq!(scene.access(ada, root).await, [""; 0]);
     }
+}
+
+async fn a_withdrawal_spares_other_roles_below(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, root, school, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    let library = fixture.organisation(owner, "Library", root).await;
+    for place in [&office, &library] {
+        fixture.grant(ada, place.parse().unwrap(), &["user"]).await;
+    }
+    let asked = scene.ask(ada, &library, "viewer").await;
+    scene.grant(ada, root, &["chief"]).await.unwrap();
+    scene.grant(ada, &office, &["viewer"]).await.unwrap();
+    scene.remove(ada, &office).await.unwrap();
+    let offered = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
+
+    scene.withdraw(ada, root).await;
+
+    assert!(!scene.is_revoked(&offered).await);
+    assert_eq!(scene.state_of(&asked).await, AccessRequestState::Pending);
+    scene.undo(ada, &office).await.unwrap();
+    assert_eq!(scene.access(ada, &office).await, ["viewer"]);
+}
+
+async fn a_removal_spares_other_undos_and_expired_invitations(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let expired = scene.offer(&scene.owner, &scene.school, &scene.ada.email, "user", &[]).await;
+    scene.fixture.pass(Duration::days(3));
+    expire(&scene.fixture.service).await.unwrap();
+    scene.owner = scene.fixture.renew(&scene.owner);
+    let Scene { fixture, owner, ada, root, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    fixture.grant(ada, office.parse().unwrap(), &["user"]).await;
+    scene.grant(ada, &office, &["viewer"]).await.unwrap();
+    for place in [&office, root] {
+        scene.remove(ada, place).await.unwrap();
+    }
+
+    scene.undo(ada, &office).await.unwrap();
+    assert_eq!(scene.access(ada, &office).await, ["viewer"]);
+    assert_eq!(reason(renew(fixture, &expired).await), "INVITATION_SUPERSEDED");
+    reissue(owner, &expired.id).await.unwrap();
 }

@@ -1,0 +1,55 @@
+//! An undo returns nothing that a later decision has taken away, or has given another meaning.
+
+use api::organisation::v1::*;
+use testkit::TestInfra;
+
+use super::Scene;
+use crate::testing::reason;
+
+testkit::on_both_databases!(
+    a_demotion_after_a_move_ends_the_undo_of_the_move,
+    a_removal_from_all_ends_the_undo_of_a_move,
+    an_undo_does_not_give_the_next_role_with_a_key,
+);
+
+async fn a_demotion_after_a_move_ends_the_undo_of_the_move(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    let bob = fixture.member("bob@example.com", school, &["admin"]).await;
+    scene.move_member(&bob, school, &office).await;
+    scene.set_roles_at(&bob, &office, &["user"]).await.unwrap();
+    assert_eq!(reason(scene.undo(&bob, school).await), "NOTHING_TO_UNDO");
+}
+
+async fn a_removal_from_all_ends_the_undo_of_a_move(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    let office = fixture.organisation(owner, "Office", root).await;
+    let bob = fixture.member("bob@example.com", school, &["admin"]).await;
+    scene.move_member(&bob, school, &office).await;
+    let request = RemoveMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: bob.id.to_string(),
+        recursive: true,
+        ..Default::default()
+    };
+    for _repetition in 0..2 {
+        owner.memberships().remove_membership(request.clone()).await.unwrap();
+    }
+    assert_eq!(reason(scene.undo(&bob, school).await), "NOTHING_TO_UNDO");
+    scene.undo(&bob, &office).await.unwrap();
+}
+
+async fn an_undo_does_not_give_the_next_role_with_a_key(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, ada, root, school, .. } = &scene;
+    let id = scene.create_role("head", &["organisations.read"]).await;
+    let bob = fixture.member("bob@example.com", school, &["head"]).await;
+    scene.remove(&bob, school).await.unwrap();
+    scene.remove(ada, root).await.unwrap();
+    owner.roles().delete_role(DeleteRoleRequest { id, ..Default::default() }).await.unwrap();
+    scene.create_role("head", &["organisations.read", "members.read"]).await;
+    assert_eq!(reason(scene.undo(&bob, school).await), "NOTHING_TO_UNDO");
+    scene.undo(ada, root).await.unwrap();
+}
