@@ -101,7 +101,7 @@ pub(crate) struct Model {
     pub deactivated_at: Option<DateTimeUtc>,
     /// The `updated_at` at which a cause of suspension was last added.
     pub suspended_at: Option<DateTimeUtc>,
-    /// A given-up address that the SCIM record does not show: its update was refused, or its directory has lost the domain.
+    /// A given-up address that the SCIM record does not show, such as after a refused rename or the loss of the domain.
     pub given_up_email: Option<String>,
     /// See [`Model::has_other_sso_address`].
     pub doubted_email_hash: Option<Vec<u8>>,

@@ -18,8 +18,9 @@ use super::{
     conflicts::{self, USER_NAME_TAKEN},
     deactivation, groups,
     late_deletes::defer_late_delete,
+    lost_addresses,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
-    reachable_accounts, refused_addresses,
+    reachable_accounts,
 };
 use crate::{
     Identity,
@@ -188,10 +189,10 @@ pub(super) async fn change(
     let (row, applied) = match write(call, &tx, id, Some(change), false).await {
         Err(refusal) if refusal.error.status < 500 => {
             drop(tx);
-            refused_addresses::note(call, id, change).await?;
             if refusal.deactivates {
                 deactivate(call.identity, call.directory, id).await?;
             }
+            lost_addresses::note_refused(call, id, change).await?;
             return Err(refusal);
         }
         written => written?,
@@ -255,7 +256,9 @@ async fn write(
         None => Ok(scim::User { active: false, ..record }),
     };
     let mut after = apply(before.clone())?;
-    refused_addresses::forget(tx, &domains, &mut account, &before, change).await?;
+    if let Some(change) = change {
+        lost_addresses::note_accepted(tx, &domains, &mut account, &before, change).await?;
+    }
     // A PATCH inherits what it leaves out. This has an `externalId`, or is inactive, only if the request says so.
     let stated = apply(scim::User { external_id: None, active: true, ..before.clone() })?;
     // A conflict may have refused an activation or an address, which the stored record therefore lacks.

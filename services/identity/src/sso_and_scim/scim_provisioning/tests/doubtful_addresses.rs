@@ -11,6 +11,7 @@ use testkit::{Signature, TestInfra};
 
 use super::{
     BOB, Scene,
+    accounts::unlink,
     conflicts::{NEW, user},
     identifiers::okta,
     named,
@@ -44,6 +45,8 @@ testkit::on_both_databases!(
     a_repeated_deactivation_reaches_only_a_new_address,
     a_doubt_outlives_its_undecided_conflict,
     a_refused_rename_gives_the_old_address_up,
+    #[long_on_postgres]
+    a_new_email_gives_the_old_one_up_although_it_stays_the_user_name,
     #[long_on_postgres]
     a_refused_leaver_is_suspended_by_their_identifier,
     #[long_on_postgres]
@@ -307,6 +310,20 @@ async fn a_refused_rename_gives_the_old_address_up(test_infra: TestInfra) {
             account_of(&scene, vouched(ANN, BOB)).await.unwrap();
         }
         assert!(!is_in_doubt(&scene, &ann).await, "{address}");
+    }
+}
+
+async fn a_new_email_gives_the_old_one_up_although_it_stays_the_user_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    // After this sign-in, the account is in use, and keeps its address.
+    let ann = account_of(&scene, vouched("ann", STAFF.0)).await.unwrap();
+    unlink(&scene, &ann).await;
+    let record = |email| json!({"userName": STAFF.0, "emails": [{"value": email}]});
+    assert_eq!(scene.create(record(STAFF.0)).await, ann);
+    for (email, expected) in [(NEW, true), (NEW, true), (STAFF.0, false)] {
+        assert_eq!(scene.send(&format!("PUT /Users/{ann}"), record(email)).await.0, 200);
+        assert_eq!(scene.user(&ann).await.email, STAFF.0);
+        assert_eq!(is_in_doubt(&scene, &ann).await, expected, "{email}");
     }
 }
 
