@@ -80,7 +80,7 @@ pub(super) async fn take(
             Place::DormantRole => {}
             // Each of several removals can be undone by itself, whatever their order.
             Place::Removal if matches!(loss, Loss::Membership) => {}
-            Place::Removal => trim_removals(change, scope, top, loss).await?,
+            Place::Removal => trim_removals(change, (subject, top), loss).await?,
             Place::LapsedMembership => trim_lapsed(change, scope, top, loss).await?,
         }
     }
@@ -174,15 +174,15 @@ async fn revoke_invitations(
 
 async fn trim_removals(
     change: &Change<'_>,
-    scope: Scope<'_>,
-    top: Uuid,
+    (subject, top): MemberKey,
     loss: &Loss<'_>,
 ) -> Result<(), DbErr> {
     use removal::Column::{MovedTo, OrganisationId, SubjectId};
-    // A move has carried the rights here, so its undo would bring them back at the old organisation.
-    let is_reached =
-        scope.contains(SubjectId, OrganisationId).or(scope.contains(SubjectId, MovedTo));
-    let reached = removal::undoable(change.now).filter(is_reached).order_by_asc(OrganisationId);
+    // Moves and their undos carry rights between organisations, so the loss counts in the whole root.
+    let reached = removal::undoable(change.now)
+        .filter(SubjectId.eq(subject))
+        .filter(removal::is_in_root_of(top).or(ancestor::is_within(MovedTo, top)))
+        .order_by_asc(OrganisationId);
     for row in reached.lock_exclusive().all(change.connection()).await? {
         let holding = Holding::of_removal(change, &row).await?;
         if matches!(loss, Loss::Permissions(..)) && loss.is_in(&holding) {

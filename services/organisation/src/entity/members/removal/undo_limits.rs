@@ -1,7 +1,7 @@
 //! A removal can be undone for a day, unless the membership would have ended or the member has left since.
 
 use kernel::Time;
-use sea_orm::{ExprTrait as _, QuerySelect as _, Select, entity::prelude::*};
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, Select, entity::prelude::*};
 
 use super::{Column, Entity};
 use crate::{
@@ -14,6 +14,21 @@ pub(crate) fn undoable(now: Time) -> Select<Entity> {
     Entity::find()
         .filter(Column::RemovedAt.gt(now - MAX_UNDO_TIME))
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)))
+}
+
+/// Returns the condition that a removal is in the same root as an organisation. The platform contains all.
+pub(crate) fn is_in_root_of(id: Uuid) -> Expr {
+    use organisation::Column::{Id, RootId};
+    if id == organisation::PLATFORM {
+        return Expr::value(true);
+    }
+    let root = organisation::Entity::find_by_id(id).select_only().column(RootId);
+    let place = organisation::Entity::find()
+        .select_only()
+        .column(Id)
+        .filter(Id.into_expr().equals((Entity, Column::OrganisationId)))
+        .filter(RootId.in_subquery(root.into_query()));
+    Expr::exists(place.into_query())
 }
 
 /// Deletes the removals whose undo would bring back a member who has left voluntarily.

@@ -34,6 +34,8 @@ struct Loss {
     time: usize,
     subject: Uuid,
     places: BTreeSet<Uuid>,
+    /// The root in all of which the loss counts for an undo.
+    root: Option<Uuid>,
     permissions: Permissions,
     application_roles: BTreeSet<Uuid>,
     /// True for a removal or a suspension.
@@ -59,9 +61,11 @@ impl Ledger {
             let later = self.losses.iter().filter(|loss| {
                 // An undo is a decision about removals.
                 let is_undone = loss.is_whole && step.kind == Kind::Restore;
+                let is_undo_in_root = step.kind == Kind::Restore
+                    && loss.root == Some(after.organisations[at].root_id);
                 loss.time > self.redefined_at.max(*decided_at)
                     && loss.subject == *subject
-                    && loss.places.contains(at)
+                    && (loss.places.contains(at) || is_undo_in_root)
                     && !is_undone
             });
             let gained =
@@ -131,6 +135,7 @@ impl Ledger {
                 time: self.time,
                 subject: step.subject,
                 places: places.filter(|id| before.path(*id).contains(&step.at)).collect(),
+                root: Some(before.organisations[&step.at].root_id),
                 permissions,
                 application_roles,
                 is_whole: held.is_none(),
@@ -146,6 +151,7 @@ impl Ledger {
             time: self.time,
             subject: step.subject,
             places: BTreeSet::from([step.at]),
+            root: None,
             permissions: Permissions::NONE,
             application_roles: roles.map(|role| role.id).collect(),
             is_whole: false,

@@ -7,19 +7,34 @@ use super::Scene;
 use crate::testing::reason;
 
 testkit::on_both_databases!(
-    a_demotion_after_a_move_ends_the_undo_of_the_move,
+    a_demotion_ends_the_undo_of_all_moves_in_its_root,
     a_removal_from_all_ends_the_undo_of_a_move,
     an_undo_does_not_give_the_next_role_with_a_key,
 );
 
-async fn a_demotion_after_a_move_ends_the_undo_of_the_move(test_infra: TestInfra) {
+async fn a_demotion_ends_the_undo_of_all_moves_in_its_root(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, root, school, .. } = &scene;
     let office = fixture.organisation(owner, "Office", root).await;
+    let library = fixture.organisation(owner, "Library", root).await;
     let bob = fixture.member("bob@example.com", school, &["admin"]).await;
+    let (stranger, other_root) = fixture.root("Other").await;
+    fixture.grant(&bob, other_root.parse().unwrap(), &["admin"]).await;
+    scene.remove_as(&stranger, &bob, &other_root).await.unwrap();
     scene.move_member(&bob, school, &office).await;
-    scene.set_roles_at(&bob, &office, &["user"]).await.unwrap();
-    assert_eq!(reason(scene.undo(&bob, school).await), "NOTHING_TO_UNDO");
+    scene.move_member(&bob, &office, &library).await;
+
+    scene.set_roles_at(&bob, &library, &["user"]).await.unwrap();
+
+    for former in [school, &office] {
+        assert_eq!(reason(scene.undo(&bob, former).await), "NOTHING_TO_UNDO");
+    }
+    let request = RestoreMembershipRequest {
+        organisation_id: other_root,
+        user_id: bob.id.to_string(),
+        ..Default::default()
+    };
+    stranger.memberships().restore_membership(request).await.unwrap();
 }
 
 async fn a_removal_from_all_ends_the_undo_of_a_move(test_infra: TestInfra) {
