@@ -153,7 +153,12 @@ impl Database {
             DatabaseUrl::Sqlite(directory) => {
                 let writer = open_sqlite(sqlite(directory, service, &[])?).await?;
                 let mut reader = sqlite(directory, service, &[("query_only", "ON")])?;
-                reader.max_connections(pool).acquire_timeout(Duration::from_secs(5));
+                // Each reader has a thread and its own caches. It never waits for a network, so two for each core are
+                // enough, and more would only take memory.
+                let cores =
+                    std::thread::available_parallelism().map_or(2, |cores| cores.get().max(2));
+                let readers = pool.min(u32::try_from(2 * cores).unwrap_or(pool));
+                reader.max_connections(readers).acquire_timeout(Duration::from_secs(5));
                 Pools::Sqlite { reader: open_sqlite(reader).await?, writer }
             }
         };

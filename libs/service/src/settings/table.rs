@@ -286,7 +286,7 @@ settings! {
         "CAs to trust for the collector, instead of the public ones";
     database_pool: u32 = |it| it.number();
         number!(1..=500, "16", STORING),
-        "Size of each service's database connection pool";
+        "Size of each service's database connection pool. SQLite uses at most two readers for each core";
     hashing_permits: usize = |it| it.number();
         number!(1..=64, "2", &[Identity]),
         "Concurrent password hashes. Each takes 19 MiB and a core";
