@@ -242,6 +242,13 @@ impl World {
                 1 => now.above_user().filter(|(_, subject, _)| self.is_person(*subject)).collect(),
                 _ => Vec::new(),
             },
+            // Many last days are set for members who are invited again.
+            Kind::SetValidity if self.dice.roll(2) == 0 => {
+                let invitees =
+                    now.open_invitations().map(|offer| (offer.invitee_id, offer.organisation_id));
+                let members = invitees.filter(|key| now.memberships.contains_key(key));
+                members.map(|(subject, at)| (Uuid::nil(), subject, at)).collect()
+            }
             // Most reductions hit those for whom something waits, or on whose rights it rests.
             Kind::SetRoles | Kind::GrantAccess if self.dice.roll(4) > 0 => {
                 let is_involved = |subject| {
