@@ -71,7 +71,7 @@ use crate::{
         access_request, ancestor, application,
         invitation::{self, Column as Invitation, State},
         organisation::PLATFORM,
-        role,
+        removal, role,
     },
     foundation::{
         audit::write::Record,
@@ -255,6 +255,10 @@ async fn derive(
         Cause::Suspension | Cause::Removal(_) | Cause::MemberMove(_) | Cause::Erasure(_) => {
             for member in members {
                 endings::end_pending_below(change, member).await?;
+                // To undo a move, an administrator may first remove the new membership. So only a suspension counts.
+                if matches!(cause, Cause::Suspension) {
+                    removal::delete_moves_to(change, member).await?;
+                }
             }
             report(change, difference, cause).await?;
         }
@@ -301,6 +305,7 @@ async fn take_losses(change: &Change<'_>, difference: &Difference) -> Result<(),
             Effect::Updated { before, roles, earlier_end } => {
                 if let Some(end) = *earlier_end {
                     endings::end_pending_after(change, *member, end).await?;
+                    removal::delete_moves_to(change, *member).await?;
                 }
                 Loss::between(change, *member, before, roles).await?
             }

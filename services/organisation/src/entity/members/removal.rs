@@ -5,7 +5,8 @@ use sea_orm::entity::prelude::*;
 use crate::entity::membership::State;
 
 pub(crate) use undo_limits::{
-    delete_after_leaving, delete_below, delete_moves, delete_naming, is_in_root_of, prune, undoable,
+    delete_after_leaving, delete_below, delete_moves, delete_moves_to, delete_naming,
+    is_in_root_of, prune, undoable,
 };
 
 /// A removed membership. It is kept for a day, so that the removal can be undone.

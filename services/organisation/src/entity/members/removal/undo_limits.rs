@@ -40,9 +40,26 @@ pub(crate) async fn delete_after_leaving(
 ) -> Result<(), DbErr> {
     let root = organisation::root(connection, left.organisation_id).await?;
     let is_in_root = Column::OrganisationId.in_subquery(ancestor::subtree(root));
-    let mut is_obsolete = is_in_root.or(is_move_to(&[(left.organisation_id, left.created_at)]));
+    let is_obsolete = is_in_root.or(is_move_to(&[(left.organisation_id, left.created_at)]));
+    delete_with_earlier_moves(connection, left.subject_id, is_obsolete).await
+}
+
+/// Deletes the moves that led to a membership, which is now suspended or ends earlier. An undo would escape that.
+pub(crate) async fn delete_moves_to(
+    connection: &db::Connection,
+    (subject, organisation): (Uuid, Uuid),
+) -> Result<(), DbErr> {
+    delete_with_earlier_moves(connection, subject, Column::MovedTo.eq(organisation)).await
+}
+
+/// Deletes some of a person's removals, then the moves that led to those memberships, and so on.
+async fn delete_with_earlier_moves(
+    connection: &db::Connection,
+    subject: Uuid,
+    mut is_obsolete: Expr,
+) -> Result<(), DbErr> {
     loop {
-        let theirs = Entity::delete_many().filter(Column::SubjectId.eq(left.subject_id));
+        let theirs = Entity::delete_many().filter(Column::SubjectId.eq(subject));
         let deleted = theirs.filter(is_obsolete).exec_with_returning(connection).await?;
         if deleted.is_empty() {
             return Ok(());

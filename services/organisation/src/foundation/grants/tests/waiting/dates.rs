@@ -66,7 +66,7 @@ async fn an_approval_gives_no_role_outside_the_offered_dates(test_infra: TestInf
     assert!(!fixture.allows(&bob, school, "members.update").await);
 }
 
-async fn end_after(scene: &Scene, who: &Account, at: &str, minutes: i64) {
+pub(super) async fn end_after(scene: &Scene, who: &Account, at: &str, minutes: i64) {
     let membership = Membership {
         organisation_id: at.to_owned(),
         user_id: who.id.to_string(),
