@@ -84,7 +84,8 @@ impl Life {
         let description = format!("{by} changes {mask:?} of {person} at {node}: {after:?}");
         let done = self.agree(description, expected, answer)?;
         if done.is_some() {
-            self.model.memberships.insert(whose, after);
+            let before = self.model.memberships.insert(whose, after).unwrap();
+            self.model.revoke_lost(person, node, &before);
             self.model.settle(person, node);
         }
         Ok(done.is_some())

@@ -1,5 +1,5 @@
 use super::{Invitation, LINK_LIFE, Membership, Model, Roles, State};
-use crate::domain::permission::Permission;
+use crate::domain::permission::{Permission, Permissions};
 
 impl Model {
     pub(in crate::tests) fn can_invite(
@@ -110,6 +110,29 @@ impl Model {
             let concerns = it.person == person && below.contains(&it.node);
             if concerns && it.stands == State::Pending {
                 it.stands = State::Revoked;
+            }
+        }
+    }
+
+    /// Revokes the invitations that would give a member back the permissions or the time that a change has taken.
+    pub(in crate::tests) fn revoke_lost(
+        &mut self,
+        person: usize,
+        node: usize,
+        before: &Membership,
+    ) {
+        let after = &self.memberships[&(person, node)];
+        let lost = self.all_of(&before.roles).without(self.all_of(&after.roles));
+        let ends_earlier = after.until.is_some_and(|end| before.until.is_none_or(|old| end < old));
+        let below = self.at_and_below(node);
+        for index in 0..self.invitations.len() {
+            let offer = &self.invitations[index];
+            let returns_permission = below.contains(&offer.node)
+                && [State::Pending, State::Expired].contains(&offer.stands)
+                && self.all_of(&offer.roles).intersection(lost) != Permissions::NONE;
+            let returns_time = ends_earlier && offer.node == node && offer.stands == State::Pending;
+            if offer.person == person && (returns_permission || returns_time) {
+                self.invitations[index].stands = State::Revoked;
             }
         }
     }
