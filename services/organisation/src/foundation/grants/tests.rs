@@ -72,7 +72,7 @@ const STEPS: usize = 160;
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     let requested = std::env::var("USHER_TEST_SEEDS").ok();
-    let seeds: Range<u64> = requested.as_deref().map_or(1..size(5, 13), crate::tests::range);
+    let seeds: Range<u64> = requested.as_deref().map_or(1..size(7, 13), crate::tests::range);
     let mut done = BTreeMap::<Kind, usize>::new();
     let mut by_applications = 0;
     let mut tries_to_return = 0;
