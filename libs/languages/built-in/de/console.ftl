@@ -2359,10 +2359,10 @@ diagnosis-deactivated = Das Verzeichnis hat das Konto deaktiviert
 ## Conflicts of a directory
 
 conflict-cause = Ein vorhandenes Konto kann dieser Person gehören oder jemand anderem.
-    .successor = Ein Konto hat die Adresse oder den Benutzernamen dieser Person, gehört aber jemandem, der ausgeschieden ist oder im Verzeichnis eine andere ID hat.
+    .successor = Ein Konto hat die Adresse oder den Benutzernamen dieser Person, gehört aber jemandem, der ausgeschieden ist, im Verzeichnis eine andere ID hat oder in einem früheren anders hieß.
     .former-address = Ein Konto hat die Adresse dieser Person, aber das Verzeichnis führt es inzwischen unter einer anderen oder hat dafür jemand anderen gesendet.
     .renamed = Das Verzeichnis führt diese Adresse für ein Konto, das eine andere hat und noch nie mit SSO benutzt wurde.
-    .alias = Ein Konto hat eine Adresse, die das Verzeichnis nur als weitere Adresse dieser Person führt, oder eine SSO-ID, die vielleicht nur zufällig mit ihrer übereinstimmt.
+    .alias = Ein Konto hat eine Adresse, die das Verzeichnis nur als weitere Adresse oder Benutzernamen dieser Person führt, oder eine SSO-ID, die vielleicht nur zufällig mit ihrer übereinstimmt.
     .unverified = Ein importiertes Konto hat die Adresse dieser Person, aber niemand hat diese Adresse bestätigt.
     .disputed = Ein Konto hat die Adresse dieser Person, aber diese Adresse ist umstritten.
     .twins = Diese Person hat ein Konto, und ein zweites Konto hat eine ihrer Adressen.

@@ -2359,10 +2359,10 @@ diagnosis-deactivated = The directory has deactivated the account
 ## Conflicts of a directory
 
 conflict-cause = An existing account may belong to this person, or to somebody else.
-    .successor = An account has this person’s address or user name, but its holder has left, or has another ID at the directory.
+    .successor = An account has this person’s address or user name, but its holder has left, has another ID at the directory, or had another name at an earlier one.
     .former-address = An account has this person’s address, but the directory has since given its holder another one, or has sent somebody else for the account.
     .renamed = The directory lists this address for an account that has another one, and has never signed in with SSO.
-    .alias = An account has an address that the directory lists only as a further address of this person, or an SSO ID that may equal theirs by chance.
+    .alias = An account has an address that the directory lists only as a further address or the user name of this person, or an SSO ID that may equal theirs by chance.
     .unverified = An imported account has this person’s address, but nobody has confirmed that address.
     .disputed = An account has this person’s address, but that address is disputed.
     .twins = This person has an account, and a second account has one of their addresses.

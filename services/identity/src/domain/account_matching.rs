@@ -28,6 +28,8 @@ pub(crate) enum Identifier {
     Alike,
     /// The account has none.
     Unknown,
+    /// The account has none, and an earlier directory has known it under another name.
+    OtherName,
     Other,
 }
 
@@ -38,7 +40,8 @@ pub(crate) enum Address {
     Main,
     /// It is such an address, but the account's SCIM record has given it up, or keeps it only as an alias.
     GivenUp,
-    /// It is any other address of the person. A subject that equals an unstable `externalId` counts as much.
+    /// It is any other address of the person. A subject that equals an unstable `externalId` counts as much, and so does
+    /// a `userName` that is the address of an account with another name.
     Alias,
     /// Only the account's SCIM record has the person's address.
     Recorded,
@@ -135,18 +138,29 @@ pub(crate) fn decide(source: Source, candidates: &[Candidate]) -> Match {
 
 /// Returns true if a deactivation must reach this account, even while a conflict is open.
 pub(crate) fn may_be_leaver(candidate: &Candidate) -> bool {
-    matches!(
-        judge(Source::Scim, candidate),
-        Some(
-            Ok(Evidence::Identifier | Evidence::Address) | Err(Doubt::Unverified | Doubt::Disputed)
-        )
-    )
+    match judge(Source::Scim, candidate) {
+        Some(Ok(evidence)) => evidence <= Evidence::Address,
+        Some(Err(Doubt::Successor)) => candidate.identifier == Identifier::OtherName,
+        Some(Err(doubt)) => matches!(doubt, Doubt::Alias | Doubt::Unverified | Doubt::Disputed),
+        None => false,
+    }
+}
+
+/// Returns true if each name has a word that the other lacks. An address in place of a name says nothing.
+///
+/// So a title, a middle name or another order of the words makes no difference.
+pub(crate) fn names_differ(one: &str, other: &str) -> bool {
+    let has_more = |longer: &str, shorter: &str| {
+        let known = kernel::words(shorter);
+        !shorter.contains('@') && kernel::words(longer).iter().any(|word| !known.contains(word))
+    };
+    has_more(one, other) && has_more(other, one)
 }
 
 /// Returns `None` for an account that is not the person's, and is not in their way.
 fn judge(source: Source, candidate: &Candidate) -> Option<Result<Evidence, Doubt>> {
     use Address::{Alias, GivenUp, Main, Recorded, Unrelated};
-    use Identifier::{Alike, Other, Same, Unknown};
+    use Identifier::{Alike, Other, OtherName, Same, Unknown};
     use Source::{Scim, Sso};
     use State::{Disputed, Invited, Leaver, Provisioned, UnusedLeaver, Unverified};
 
@@ -163,7 +177,9 @@ fn judge(source: Source, candidate: &Candidate) -> Option<Result<Evidence, Doubt
         (_, _, Alias, _) => Err(Doubt::Alias),
         (_, _, GivenUp, _) => Err(Doubt::FormerAddress),
         (Scim, _, _, Provisioned) => Err(Doubt::Duplicate),
-        (_, Other, ..) | (Sso, Unknown, Main, Leaver | UnusedLeaver) => Err(Doubt::Successor),
+        (_, Other | OtherName, ..) | (Sso, Unknown, Main, Leaver | UnusedLeaver) => {
+            Err(Doubt::Successor)
+        }
         (_, _, Recorded, _) => Err(Doubt::Renamed),
 
         // The sign-in itself proves an unverified address, and refuses a suspended or disputed account.

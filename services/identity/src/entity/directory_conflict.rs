@@ -158,6 +158,7 @@ impl Model {
         let has_cause = match self.kind() {
             Kind::Successor => {
                 account.status == Status::Suspended
+                    || account.was_known_otherwise(self.directory_id, &self.claimant_name)
                     || self.is_other_than(&self.read_identifiers(connection, account).await?)
             }
             Kind::FormerAddress => {

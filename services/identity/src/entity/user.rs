@@ -107,6 +107,8 @@ pub(crate) struct Model {
     pub doubted_email_hash: Option<Vec<u8>>,
     /// See [`Model::is_address_contested`].
     pub contested_email_hash: Option<Vec<u8>>,
+    /// True once a link to a directory, or a provisioning, has ended.
+    pub had_directory: bool,
 }
 
 /// A reason why an account is suspended. Its value is its bit.

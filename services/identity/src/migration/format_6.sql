@@ -18,6 +18,8 @@ ALTER TABLE scim_users ADD COLUMN external_id_generation integer NOT NULL DEFAUL
 ALTER TABLE users ADD COLUMN doubted_email_hash bytea;
 -- The hash of the account's address, if SCIM has sent another person for the account or at that address.
 ALTER TABLE users ADD COLUMN contested_email_hash bytea;
+-- Whether a directory's link to the account, or its provisioning, has ended.
+ALTER TABLE users ADD COLUMN had_directory boolean NOT NULL DEFAULT false;
 
 -- The last directory that has claimed each domain. A row outlives its directory.
 CREATE TABLE domain_claims (

@@ -128,10 +128,19 @@ impl Candidates {
                 State::Leaver => Identifier::Unknown,
                 _ => known.compare_external_id(sent),
             };
+            let name = &found.claimant.name;
+            let is_unidentified =
+                (candidate.identifier, candidate.state) == (Identifier::Unknown, State::Ordinary);
+            // A `userName` beside the primary address need not be a mailbox of the person's. It may be a colleague's.
+            let is_main = main.first() == Some(&user.email)
+                || main.contains(&user.email) && !(is_unidentified && user.has_other_name(name));
+            if is_main && is_unidentified && user.was_known_otherwise(directory, name) {
+                candidate.identifier = Identifier::OtherName;
+            }
             let is_different = decision(&found.decisions, user.id) == Some(false);
             // An inactive person needs no address, so their successor keeps it.
             let keeps_address = is_different && !found.claimant.is_active;
-            candidate.address = if main.contains(&user.email) && !keeps_address {
+            candidate.address = if is_main && !keeps_address {
                 main_or_given_up(connection, user, record.as_ref(), domains).await?
             } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
                 Address::Main
@@ -232,8 +241,18 @@ impl Candidates {
                 // An `externalId` that two users have names neither.
                 _ if equal_records > 1 => Identifier::Unknown,
                 (equal @ (Identifier::Same | Identifier::Alike), _) if is_reached => equal,
-                // An inactive person must not get the invitation for which their account has left the address free.
-                (Identifier::Same, _) if is_own && is_placeholder(&user.email) => Identifier::Same,
+                // The account has a placeholder address, or one at a removed domain. The person must get no second
+                // one, nor the invitation for which it has left the address free.
+                (Identifier::Same, _)
+                    if is_own && domain_claim::may_act(connection, directory, user).await? =>
+                {
+                    Identifier::Same
+                }
+                _ if candidate.address == Address::Main
+                    && user.was_known_otherwise(directory, &found.claimant.name) =>
+                {
+                    Identifier::OtherName
+                }
                 _ => Identifier::Unknown,
             };
         }

@@ -104,7 +104,9 @@ impl Truth {
         let channel = Channel::Scim(provider);
         for (old, new) in before.accounts.iter().zip(&self.accounts) {
             forbid(
-                self.is_foreign(old, provider) && old.shown != new.shown,
+                self.is_foreign(old, provider)
+                    && (old.shown.address, &old.shown.status)
+                        != (new.shown.address, &new.shown.status),
                 "a former provider changes an account",
             )?;
         }
@@ -135,6 +137,7 @@ impl Truth {
         if self.is_foreign(account, provider) {
             let account = &mut self.accounts[index];
             if account.deactivated_by != Some(provider) {
+                account.has_lost_own_ways |= account.provisioner == Some(provider);
                 account.provisioner.take_if(|last| *last == provider && account.link.is_some());
                 account.is_released |= account.provisioner == Some(provider);
             }
@@ -224,9 +227,16 @@ impl Truth {
         if holder == who || is_vacant && !can_compare(account) {
             return Ok(());
         }
-        let is_unreported =
-            address.is_some_and(|address| !account.lost_addresses.contains(&address));
-        if is_unreported && !account.is_contested && !can_compare(account) {
+        let is_unreported = address.is_some_and(|address| {
+            [account.shown.address, account.shown.recovery_address].contains(&Some(address))
+                && !account.lost_addresses.contains(&address)
+        });
+        // The two people have different names, and an earlier directory has told Usher the holder's.
+        let is_named = channel.is_some_and(|(Channel::Sso(provider) | Channel::Scim(provider))| {
+            let present = [account.link, account.provisioner];
+            !present.contains(&Some(provider)) && (account.had_directory || present != [None, None])
+        });
+        if is_unreported && !account.is_contested && !is_named && !can_compare(account) {
             return Err(Stop::Excused("an address was reassigned before SCIM sent the change"));
         }
         Err(Stop::Violation("a person gets another's account"))

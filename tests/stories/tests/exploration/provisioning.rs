@@ -11,6 +11,16 @@ use crate::{
     world::{World, call, trace},
 };
 
+/// The way in which a record differs from the usual one.
+#[derive(Clone, Copy)]
+enum Quirk {
+    None,
+    /// The `externalId` is in upper case.
+    Capitals,
+    UserName(Address),
+    FurtherEmail(Address),
+}
+
 impl World {
     pub async fn employ(&mut self, who: Person, address: Address, report: Report) -> Outcome {
         let provider = self.truth.owner_of(address).expect("a work address");
@@ -47,11 +57,27 @@ impl World {
 
     pub async fn send(&mut self, who: Person, provider: Provider) -> Outcome {
         let known = self.truth.user(who, provider).scim_id;
-        self.write(who, provider, known, self.truth.external_id(who, provider)).await
+        self.write(who, provider, known, Quirk::None).await
+    }
+
+    pub async fn send_with_user_name(&mut self, who: Person, user_name: Address) -> Outcome {
+        let provider = self.truth.owner_of(user_name).expect("a work address");
+        self.write(who, provider, None, Quirk::UserName(user_name)).await
+    }
+
+    pub async fn dismiss_with_alias(&mut self, who: Person, alias: Address) -> Outcome {
+        let provider = self.truth.owner_of(alias).expect("a work address");
+        self.truth.dismiss(who, provider);
+        let known = self.truth.user(who, provider).scim_id;
+        let outcome = self.write(who, provider, known, Quirk::FurtherEmail(alias)).await;
+        for account in &mut self.truth.accounts {
+            account.is_closed |= account.shown.address == Some(alias);
+        }
+        outcome
     }
 
     pub async fn send_in_capitals(&mut self, who: Person, provider: Provider) -> Outcome {
-        self.write(who, provider, None, self.truth.external_id(who, provider).to_uppercase()).await
+        self.write(who, provider, None, Quirk::Capitals).await
     }
 
     pub async fn send_by_name(&mut self, who: Person, provider: Provider) -> Outcome {
@@ -61,8 +87,7 @@ impl World {
             .await?;
         let found =
             self.truth.position_of(found.body["Resources"][0]["id"].as_str().ok_or(Stop::Refused)?);
-        let outcome =
-            self.write(who, provider, Some(found), self.truth.external_id(who, provider)).await;
+        let outcome = self.write(who, provider, Some(found), Quirk::None).await;
         let is_active = self.truth.user(who, provider).is_active;
         // A former provider has no say about the account.
         let has_say = !self.truth.is_foreign(&self.truth.accounts[found], provider);
@@ -87,12 +112,13 @@ impl World {
         who: Person,
         provider: Provider,
         known: Option<usize>,
-        external_id: String,
+        quirk: Quirk,
     ) -> Outcome {
         let before = self.truth.clone();
         self.truth.user(who, provider).is_address_sent = true;
         let user = *self.truth.user(who, provider);
-        let record = json!({
+        let external_id = self.truth.external_id(who, provider);
+        let mut record = json!({
             "schemas": [ScimClient::USER],
             "userName": user.address.email(),
             "externalId": external_id,
@@ -100,6 +126,14 @@ impl World {
             "emails": [{ "value": user.address.email(), "primary": true }],
             "active": user.is_active,
         });
+        match quirk {
+            Quirk::None => {}
+            Quirk::Capitals => record["externalId"] = external_id.to_uppercase().into(),
+            Quirk::FurtherEmail(address) => {
+                record["emails"] = json!([record["emails"][0], { "value": address.email() }]);
+            }
+            Quirk::UserName(address) => record["userName"] = address.email().into(),
+        }
         let mut answer = Answer { status: 404, body: Value::Null };
         if let Some(account) = known {
             let path = format!("/Users/{}", self.truth.accounts[account].id.0);

@@ -62,6 +62,7 @@ impl World {
         )?;
         self.truth.deleted_directories.insert(provider);
         for account in &mut self.truth.accounts {
+            account.had_directory |= [account.link, account.provisioner].contains(&Some(provider));
             account.link.take_if(|link| *link == provider);
             account.records.remove(&provider);
             account.provisioner.take_if(|last| *last == provider);
@@ -82,6 +83,7 @@ impl World {
             .address
             .and_then(|address| self.truth.directory_of(address));
         let account = &mut self.truth.accounts[account];
+        account.had_directory |= account.link.is_some() || account.provisioner.is_some();
         account.link = None;
         account.records.retain(|provider| Some(*provider) == directory);
         account.provisioner.take_if(|last| Some(*last) != directory);

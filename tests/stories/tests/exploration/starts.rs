@@ -124,6 +124,45 @@ pub fn handed_over() -> Start {
     }
 }
 
+/// Ann was provisioned by a directory that has been deleted. Another one has her domain now.
+pub fn set_up_again() -> Start {
+    Start {
+        identifiers: Identifiers::Okta,
+        steps: vec![Hire(Ann, Staff, Reported), DeleteDirectory(Seller), GiveDomain(Buyer)],
+        topics: &[Employment],
+    }
+}
+
+/// Ann has a password, and Alan is her new colleague. SCIM has sent neither.
+pub fn colleagues() -> Start {
+    Start {
+        identifiers: Identifiers::Okta,
+        steps: vec![
+            Hire(Ann, Staff, Unreported),
+            Invite(Staff),
+            Enter(Ann, JoinByPassword(0)),
+            Accept(Ann, 0),
+            Hire(Alan, Kept, Unreported),
+        ],
+        topics: &[Aliases, Administration],
+    }
+}
+
+/// Ann has a password account at her earlier address, and SCIM has created another at her present one.
+pub fn doubled() -> Start {
+    Start {
+        identifiers: Identifiers::Okta,
+        steps: vec![
+            Hire(Ann, Staff, Unreported),
+            Invite(Staff),
+            Enter(Ann, JoinByPassword(0)),
+            Accept(Ann, 0),
+            Rename(Ann, Kept, Reported),
+        ],
+        topics: &[Aliases],
+    }
+}
+
 /// Alan is invited at work, before SCIM has sent anybody.
 pub fn invited() -> Start {
     Start {

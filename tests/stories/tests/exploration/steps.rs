@@ -28,6 +28,10 @@ pub enum Step {
     SendByName(Person, Provider),
     SendInCapitals(Person, Provider),
     SendDelete(Person, Provider),
+    /// SCIM creates a user whose `userName` is this address of a colleague.
+    SendWithUserName(Person, Address),
+    /// SCIM reports a dismissal, with a further email at which the person has an account.
+    DismissWithAlias(Person, Address),
 
     GiveDomain(Provider),
     RemoveDomain,
@@ -121,6 +125,7 @@ impl Way {
 #[derive(Clone, Copy)]
 pub enum Topic {
     Employment,
+    Aliases,
     Domains,
     Administration,
     Invitations,
@@ -132,6 +137,7 @@ pub enum Topic {
 impl Topic {
     pub const ALL: &[Self] = &[
         Self::Employment,
+        Self::Aliases,
         Self::Domains,
         Self::Administration,
         Self::Invitations,
@@ -145,6 +151,7 @@ impl Topic {
             |steps: fn(&Truth, Person) -> Vec<Step>| PEOPLE.map(|who| steps(truth, who)).concat();
         match self {
             Self::Employment => [of_each(changes_at_providers), scim_requests(truth)].concat(),
+            Self::Aliases => of_each(aliases),
             Self::Domains => domains(truth),
             Self::Administration => administration(truth),
             Self::Invitations => invitations(truth),
@@ -171,6 +178,8 @@ impl World {
             SendByName(who, provider) => self.send_by_name(who, provider).await,
             SendInCapitals(who, provider) => self.send_in_capitals(who, provider).await,
             SendDelete(who, provider) => self.send_delete(who, provider).await,
+            SendWithUserName(who, address) => self.send_with_user_name(who, address).await,
+            DismissWithAlias(who, address) => self.dismiss_with_alias(who, address).await,
             GiveDomain(provider) => self.give_domain(provider).await,
             RemoveDomain => self.remove_domain().await,
             DeleteDirectory(provider) => self.delete_directory(provider).await,
@@ -276,6 +285,19 @@ fn scim_requests(truth: &Truth) -> Vec<Step> {
         });
     }
     steps
+}
+
+fn aliases(truth: &Truth, who: Person) -> Vec<Step> {
+    let step = |address| {
+        let user = truth.users.get(&(who, truth.directory_of(address)?))?;
+        let mut own = truth.accounts_of(who).map(|(_, account)| account.shown.address);
+        match truth.reader_of(address) {
+            _ if !user.is_active || user.address == address => None,
+            Some(_) => user.scim_id.is_none().then_some(SendWithUserName(who, address)),
+            None => own.any(|own| own == Some(address)).then_some(DismissWithAlias(who, address)),
+        }
+    };
+    ADDRESSES.into_iter().filter_map(step).collect()
 }
 
 fn domains(truth: &Truth) -> Vec<Step> {

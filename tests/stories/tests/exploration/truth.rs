@@ -134,6 +134,8 @@ pub struct Account {
     pub provisioner: Option<Provider>,
     /// True if `provisioner` has let the account go, and only keeps it SSO-only until its next link.
     pub is_released: bool,
+    /// True once staff have ended a link or a provisioning.
+    pub had_directory: bool,
     /// The addresses that the holder does not have, as far as a provider has told Usher.
     pub lost_addresses: BTreeSet<Address>,
     /// True if Usher has refused to give the holder's SCIM user to another employee, who may read the mailbox.

@@ -81,6 +81,7 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         given_up_email: None,
         doubted_email_hash: None,
         contested_email_hash: None,
+        had_directory: false,
         deactivated_at: None,
         suspended_at: None,
     })

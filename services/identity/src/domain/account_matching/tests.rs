@@ -98,3 +98,20 @@ fn of_two_accounts_the_identifier_wins_or_there_is_a_conflict() {
         assert_eq!(decide(source, &both), expected, "{both:?}");
     }
 }
+
+#[test]
+fn names_differ_only_if_each_has_a_word_of_its_own() {
+    for (other, differs) in [
+        ("Smith, Zoë", false),
+        ("Dr. ZOE M. SMITH (Sales)", false),
+        ("Zoë Smith-Jones", false),
+        ("Smith", false),
+        ("", false),
+        ("z.jones@staff.example", false),
+        ("Zack Smith", true),
+        ("Zoë Jones", true),
+    ] {
+        let both_ways = [names_differ("Zoë Smith", other), names_differ(other, "Zoë Smith")];
+        assert_eq!(both_ways, [differs; 2], "{other}");
+    }
+}

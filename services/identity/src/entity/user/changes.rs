@@ -106,6 +106,7 @@ impl Model {
             given_up_email: _,
             doubted_email_hash: _,
             contested_email_hash: _,
+            had_directory: _,
         } = self;
         [
             display_name.clone(),

@@ -49,6 +49,16 @@ impl user::Model {
             && !self.is_leaver()
     }
 
+    /// Returns true if the account is new to this directory, and was another one's under another name.
+    ///
+    /// The earlier identifiers say nothing here, or are deleted. So only the name can reveal an address's next holder.
+    pub(crate) fn was_known_otherwise(&self, directory: Uuid, name: &str) -> bool {
+        let present = [self.directory_id, self.provisioned_by];
+        !present.contains(&Some(directory))
+            && (self.had_directory || present != [None, None])
+            && self.has_other_name(name)
+    }
+
     /// Returns true if this directory has deactivated the account, and still provisions it.
     pub(crate) fn is_deactivated_by(&self, directory: Uuid) -> bool {
         self.provisioned_by == Some(directory) && self.has_cause(Cause::Directory)
@@ -204,6 +214,7 @@ pub(crate) async fn unlink(
         .col_expr(Column::DirectoryId, Expr::value(None::<Uuid>))
         .col_expr(Column::DirectorySubject, Expr::value(""))
         .col_expr(Column::DirectoryName, Expr::value(""))
+        .col_expr(Column::HadDirectory, Expr::value(true))
         .col_expr(Column::PasswordlessSince, Expr::value(None::<Time>))
         .col_expr(Column::UpdatedAt, user::updated_at(now))
         .filter(property)
@@ -245,6 +256,7 @@ pub(crate) async fn release(tx: &Transaction, account: &mut user::Model) -> Resu
         link_without_subject(account, directory);
     }
     account.provisioned_by = None;
+    account.had_directory = true;
     Ok(())
 }
 
@@ -252,6 +264,7 @@ pub(crate) async fn release(tx: &Transaction, account: &mut user::Model) -> Resu
 pub(crate) async fn release_all(tx: &Transaction, ids: &[Uuid], now: Time) -> Result<(), DbErr> {
     let update = user::Entity::update_many()
         .col_expr(Column::ProvisionedBy, Expr::value(None::<Uuid>))
+        .col_expr(Column::HadDirectory, Expr::value(true))
         .col_expr(Column::UpdatedAt, user::updated_at(now));
     update.filter(Column::Id.is_in(ids.iter().copied())).exec(&**tx).await.map(drop)
 }

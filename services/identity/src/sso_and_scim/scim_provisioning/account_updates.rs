@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | at the directory's domains | The name and the address follow | The name follows, and the account is suspended |
 //! | at a domain that it has dropped | A linked account follows to a remaining domain | The account is suspended |
-//! | at a domain that another directory has claimed since | The request is refused | Only the roles from groups end |
+//! | at a domain that another directory has claimed since | The request is refused | The roles from groups end, and the person's own ways in |
 //!
 //! A phone number is never copied, because the account's number can be a second factor. No email is sent.
 

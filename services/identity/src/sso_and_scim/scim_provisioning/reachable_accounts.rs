@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     entity::{directory_binding, domain_claim, scim_user, user},
-    foundation::email_addresses::is_placeholder,
+    foundation::{email_addresses::is_placeholder, links::revocation},
 };
 
 /// Returns the address for the account of a record, or the refusal of a record without one.
@@ -47,6 +47,9 @@ impl Update<'_> {
     }
 
     /// Ends the provisioning of an account that has left the domains, and with it the roles that groups gave.
+    ///
+    /// The person has either gone with the domain, or left. Only the domain's new directory knows which, so from now on
+    /// they get in only through that.
     pub(super) async fn release(&self, account: &mut user::Model) -> Result<Applied, Refusal> {
         if self.after.active {
             let detail = "The account's email address is no longer at the directory's domains. \
@@ -55,11 +58,19 @@ impl Update<'_> {
         }
         // A leaver stays this directory's. Otherwise only an administrator could lift the deactivation, and not the
         // directory that has the domain now.
+        let mut ended = Vec::new();
         if account.provisioned_by == Some(self.call.directory) && !account.is_leaver() {
+            if account.has_own_way_in() {
+                self.close(account).await?;
+                let identity = self.call.identity;
+                revocation::end_all(self.tx, account.id, identity.clock.now()).await?;
+                ended = identity.end_sessions(self.tx, account.id, None).await?;
+            }
             directory_binding::release(self.tx, account).await?;
             self.save(account, UserChange::Updated, "provisioned_by_id").await?;
         }
-        let detail = "The account has left the directory's domains, so only its group roles end.";
-        Ok(Applied { detail, ..Applied::default() })
+        let detail = "The account has left the directory's domains, so it is not suspended. \
+            Its group roles end, and it signs in only with SSO.";
+        Ok(Applied { ended, detail })
     }
 }

@@ -52,6 +52,15 @@ testkit::on_both_databases!(
     a_deactivation_reaches_a_listed_twin_at_a_removed_domain,
     #[long_on_postgres]
     the_old_provider_ends_no_conflict_of_the_new_one,
+    #[long_on_postgres]
+    the_old_providers_deactivation_ends_a_password_and_its_sessions,
+    #[long_on_postgres]
+    a_hand_over_gives_no_account_to_a_person_of_another_name,
+    a_deleted_directory_leaves_no_account_to_a_person_of_another_name,
+    #[long_on_postgres]
+    the_next_directory_reports_a_leaver_under_another_name,
+    #[long_on_postgres]
+    a_password_user_whom_a_renamed_domain_left_behind_is_listed,
 );
 
 /// The domain that the directory has afterwards, and an address there.
@@ -354,4 +363,85 @@ async fn the_old_provider_ends_no_conflict_of_the_new_one(test_infra: TestInfra)
     let left = replace(json!({"userName": MOVED, "active": false}));
     assert_eq!(scene.send_with(&old_token, &format!("PATCH /Users/{bob}"), left).await.0, 200);
     assert_eq!(scene.doubts().await.len(), 1);
+}
+
+async fn the_old_providers_deactivation_ends_a_password_and_its_sessions(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(named(STAFF.0)).await;
+    let (issuer, _) = scene.hand_over().await;
+    let tokens = scene.fixture.sign_in(STAFF).await.unwrap().tokens.unwrap();
+    assert_eq!(scene.set_active(&ada, false).await, 200);
+
+    let mut sessions = scene.fixture.caller(&tokens.access_token).sessions();
+    assert!(sessions.check_session(CheckSessionRequest {}).await.is_err());
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+    assert_eq!(scene.fixture.sign_in_at(&issuer, staff()).await.user.unwrap().id, ada);
+}
+
+async fn a_hand_over_gives_no_account_to_a_person_of_another_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    replace_directory(scene, async |scene| {
+        scene.set_domains(&[KEPT]).await;
+    })
+    .await;
+}
+
+async fn a_deleted_directory_leaves_no_account_to_a_person_of_another_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    replace_directory(scene, async |scene| scene.delete_directory(&scene.directory.id).await).await;
+}
+
+/// Gives the domain to a new directory, at which Alan has the addresses of three of the first one's people.
+async fn replace_directory(mut scene: Scene, free_domain: impl AsyncFn(&Scene)) {
+    let record = |email: &str, name: &str| json!({"userName": email, "displayName": name});
+    let token = |email: &str, name: &str| {
+        let mut claims = vouched(email, email);
+        claims["name"] = name.into();
+        claims
+    };
+    let linked = scene.invite(NEW).await;
+    account_of(&scene, token(NEW, "Ann Smith")).await.unwrap();
+    let provisioned = scene.create(record(BOB, "Bob Stone")).await;
+    let separated = scene.create(record(STAFF.0, "Ada Byron")).await;
+    free_domain(&scene).await;
+    super::accounts::unlink(&scene, &separated).await;
+    scene.issuer = Issuer::start("", scene.fixture.test_infra.infra.clock.clone()).await;
+    scene.token = scene.directory_at(scene.issuer.url.clone(), "staff.example").await;
+    let other = scene.create(named("ray@staff.example")).await;
+    scene.directory.id = scene.user(&other).await.provisioned_by_id;
+
+    for email in [NEW, BOB, STAFF.0] {
+        assert_eq!(scene.post(&record(email, "Alan Smith")).await, 409, "{email}");
+        assert_eq!(account_of(&scene, token(email, "Alan Smith")).await, None, "{email}");
+    }
+    assert_eq!(scene.doubts().await.len(), 6);
+    assert_eq!(account_of(&scene, token(NEW, "Smith, Ann")).await, Some(linked));
+    assert_eq!(scene.create(record(STAFF.0, "Dr. Ada Byron")).await, separated);
+    // Only the two conflicts about Bob's account are left.
+    for _ in 0..2 {
+        assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
+    }
+    assert_eq!(account_of(&scene, token(BOB, "Alan Smith")).await, Some(provisioned));
+}
+
+async fn the_next_directory_reports_a_leaver_under_another_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.create(json!({"userName": STAFF.0, "displayName": "Ada Byron"})).await;
+    let (_, token) = scene.hand_over().await;
+    let left = json!({"userName": STAFF.0, "displayName": "Ada King", "active": false});
+    assert_eq!(scene.send_with(&token, "POST /Users", left).await.0, 409);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+}
+
+async fn a_password_user_whom_a_renamed_domain_left_behind_is_listed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(user(STAFF.0, ANN)).await;
+    scene.set_domains(&[KEPT, "staff.example"]).await;
+    assert_eq!(scene.patch(&ada, named(MOVED)).await, 200);
+    scene.set_domains(&[KEPT]).await;
+
+    assert_eq!(scene.sign_in_by_kept_domain(vouched(ANN, MOVED)).await.user, None);
+    assert_eq!(scene.doubts().await, [(DirectoryConflictKind::Renamed, ada.clone())]);
+    assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
+    assert_eq!(scene.sign_in_by_kept_domain(vouched(ANN, MOVED)).await.user.unwrap().id, ada);
 }

@@ -37,6 +37,10 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver,
     #[long_on_postgres]
+    t12_a_user_name_adopts_no_account_of_another_name,
+    #[long_on_postgres]
+    t12_a_deactivation_reaches_a_second_account_at_a_further_address,
+    #[long_on_postgres]
     a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in,
     #[long_on_postgres]
     an_erasure_clears_conflicts_and_the_request_log,
@@ -141,6 +145,32 @@ async fn t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver(test_infr
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     let moved = scene.user(&joan).await;
     assert_eq!((&*moved.email, moved.status()), (NEW, UserStatus::Suspended));
+}
+
+async fn t12_a_user_name_adopts_no_account_of_another_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let colleague = scene.fixture.id_of(STAFF.0).await;
+    scene.store(&colleague, Column::DisplayName, Expr::value("Ada Byron")).await;
+    let sent = json!({"userName": STAFF.0, "emails": [{"value": BOB}], "displayName": "Bob Stone"});
+    assert_eq!(scene.post(&sent).await, 409);
+    assert_eq!(scene.doubts().await, [(Kind::Alias, colleague.clone())]);
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
+    let bob = scene.create(sent).await;
+    assert_eq!(scene.delete(&bob).await, 204);
+    assert_eq!(scene.user(&colleague).await.status(), UserStatus::Active);
+
+    let own = json!({"userName": STAFF.0, "emails": [{"value": NEW}], "displayName": "Byron, Ada"});
+    assert_eq!(scene.create(own).await, colleague);
+}
+
+async fn t12_a_deactivation_reaches_a_second_account_at_a_further_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(named(BOB)).await;
+    let emails = json!([{"value": BOB, "primary": true}, {"value": STAFF.0}]);
+    assert_eq!(scene.patch(&bob, json!({"emails": emails})).await, 200);
+    scene.fixture.sign_in(STAFF).await.unwrap();
+    assert_eq!(scene.set_active(&bob, false).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
 }
 
 async fn a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in(test_infra: TestInfra) {
