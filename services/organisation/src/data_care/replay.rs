@@ -81,7 +81,7 @@ impl Replay {
         }
         match *loss {
             Loss::Rights { member, organisation } => {
-                self.remove_rights(member, organisation, entry).await
+                self.repeat_losses((member, organisation), entry).await
             }
             Loss::Revocation(id) | Loss::Acceptance(id) => {
                 self.close_invitation(id, loss, entry).await

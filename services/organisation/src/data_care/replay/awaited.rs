@@ -1,5 +1,7 @@
 use std::collections::BTreeSet;
 
+use tonic::Status;
+
 use super::{Replay, plan::Entry};
 use crate::{
     error::Error,
@@ -8,6 +10,20 @@ use crate::{
 };
 
 impl Replay {
+    /// Takes away all that a member has lost, in the original order. So an undo of their removal returns no more.
+    pub(super) async fn repeat_losses(
+        &self,
+        (id, organisation): MemberKey,
+        entry: &Entry,
+    ) -> Result<bool, Status> {
+        let mut has_changed = false;
+        if let Some(earlier) = entry.before_end.as_ref().filter(|_| entry.is_removed()) {
+            // A refusal must not stop the removal. It has either suspended the member, or will refuse that too.
+            has_changed = self.remove_rights(id, organisation, earlier).await.unwrap_or(false);
+        }
+        Ok(self.remove_rights(id, organisation, entry).await? || has_changed)
+    }
+
     /// Repeats the withdrawals from a person who is no member in the backup. Returns false if no such access waits.
     pub(super) async fn withdraw_awaited(
         &self,

@@ -37,6 +37,8 @@ pub struct Entry {
     has_ended: bool,
     /// The keys that are left: of roles in an application, or else of a member's roles or a role's permissions.
     kept: BTreeMap<Option<Uuid>, BTreeSet<String>>,
+    /// The state just before the membership last ended.
+    pub(super) before_end: Option<Box<Entry>>,
 }
 
 impl Entry {
@@ -60,6 +62,7 @@ impl Entry {
             Effect::Make => self.stands = true,
             Effect::Undo => self.stands = false,
             Effect::End => {
+                self.before_end = Some(Box::new(Self { before_end: None, ..self.clone() }));
                 self.stands = true;
                 self.has_ended = true;
                 self.kept.clear();

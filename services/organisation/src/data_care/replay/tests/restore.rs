@@ -716,3 +716,30 @@ async fn a_withdrawal_is_repeated_for_a_removed_member() {
     scene.operator.memberships().restore_membership(request).await.unwrap();
     assert_eq!(scene.held(&ada).await, "user");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_undo_of_a_repeated_removal_returns_nothing_that_was_lost_before() {
+    let mut scene = Scene::new().await;
+    let ada = scene.member("ada", &["admin", "user"]).await;
+    let wiki = applications::create(&scene.owner, &scene.root).await.id;
+    scene.grant(&wiki, &ada, &["user"]).await;
+    scene.back_up().await;
+    scene.set_roles(&ada, &["user"]).await;
+    let organisation_id = scene.root.clone();
+    let user_id = ada.id.to_string();
+    let request = WithdrawApplicationAccessRequest {
+        application_id: wiki,
+        organisation_id: organisation_id.clone(),
+        user_id: user_id.clone(),
+        ..Default::default()
+    };
+    scene.operator.applications().withdraw_application_access(request).await.unwrap();
+    scene.remove(&ada).await;
+    scene.restore().await;
+
+    assert_eq!(scene.replay(false).await, "Rights");
+    assert_eq!(scene.replay(false).await, "");
+    let request = RestoreMembershipRequest { organisation_id, user_id, ..Default::default() };
+    scene.operator.memberships().restore_membership(request).await.unwrap();
+    assert_eq!(scene.held(&ada).await, "user");
+}
