@@ -7,7 +7,7 @@ use crate::{
     Organisations,
     entity::{
         access_review::{Column, Entity, Model},
-        organisation,
+        application, organisation,
     },
     error::Error,
     foundation::call::Call,
@@ -31,6 +31,10 @@ pub(crate) async fn create(
     let due_at = read_due_date(&mut fields, request.due_at, change.now);
     let months = read_repetition(&mut fields, request.repeat_months);
     let ((application_id, due_at), months) = application.zip(due_at).zip(months).ok_or(fields)?;
+    // The organisation must not learn about an application that it cannot use.
+    if let Some(id) = application_id {
+        application::find_usable(&change, id, place).await?.ok_or(Error::ApplicationNotFound)?;
+    }
     let draft = Model {
         organisation_id: place,
         is_recursive: request.recursive,

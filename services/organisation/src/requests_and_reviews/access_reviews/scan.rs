@@ -28,10 +28,12 @@ pub(super) const BATCH_ITEMS: usize = 500;
 const BATCH_ORGANISATIONS: usize = 20;
 pub(super) const FEED_ENTRIES: i64 = 10_000;
 
-/// Stores a draft as a new review, and fills its first batch. `None` if its application cannot be used there.
+/// Stores a draft as a new review, and fills its first batch. `None` if its application is gone from there.
+///
+/// An application whose booking is cancelled is not gone: its roles are only paused.
 pub(super) async fn start(change: &Change<'_>, mut review: Model) -> Result<Option<Model>, DbErr> {
     if let Some(id) = review.application_id {
-        let found = application::find_usable(change, id, review.organisation_id).await?;
+        let found = application::find_at_or_above(change, id, review.organisation_id).await?;
         let Some(found) = found else { return Ok(None) };
         review.application_name = found.application.display_name;
     }

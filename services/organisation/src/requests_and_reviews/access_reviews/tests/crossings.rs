@@ -14,7 +14,7 @@ use testkit::TestInfra;
 
 use super::{Scene, close, create, decide, finish_scans, get, item_of, items, member, new, remove};
 use crate::{
-    applications::tests as applications,
+    applications::{bookings::tests as bookings, tests as applications},
     data_care::retention,
     entity::access_review_item,
     requests_and_reviews::access_reviews::schedule,
@@ -32,6 +32,8 @@ testkit::on_both_databases!(
     a_passed_on_address_inherits_neither_a_row_nor_an_email,
     a_review_repeats_without_its_starter_until_it_is_stopped,
     a_review_stops_repeating_when_its_application_is_removed,
+    #[long_on_postgres]
+    a_review_repeats_while_its_applications_booking_is_cancelled,
     emails_wait_for_a_restore,
     after_a_move_the_old_tenant_sees_and_decides_nothing_new,
     retention_prunes_only_old_closed_reviews_that_do_not_repeat,
@@ -281,6 +283,26 @@ async fn a_review_stops_repeating_when_its_application_is_removed(test_infra: Te
     assert_eq!(review.application_display_name, application.display_name);
     let item = item_of(&scene.head, &id, &scene.ada).await;
     assert_eq!((item.decision(), member(&item).applications.len()), (Gone, 1));
+}
+
+async fn a_review_repeats_while_its_applications_booking_is_cancelled(test_infra: TestInfra) {
+    let mut scene = Scene::without_timers(test_infra).await;
+    let operator = scene.fixture.operator();
+    let application_id = bookings::create_limited(&operator).await;
+    bookings::book(&operator, &application_id, &scene.root).await.unwrap();
+    let request = CreateAccessReviewRequest {
+        application_id: application_id.clone(),
+        repeat_months: 6,
+        ..new(&scene.fixture, &scene.school)
+    };
+    create(&scene.owner, request.clone()).await.unwrap();
+    bookings::cancel(&operator, &application_id, &scene.root).await.unwrap();
+    assert_eq!(reason(create(&scene.owner, request).await), "APPLICATION_NOT_FOUND");
+
+    scene.pass_days(185);
+    let reviews = scene.reviews_of_school().await;
+    let open = reviews.iter().filter(|review| review.state() == AccessReviewState::Open);
+    assert_eq!(Vec::from_iter(open.map(|review| review.repeat_months)), [6]);
 }
 
 async fn emails_wait_for_a_restore(test_infra: TestInfra) {
