@@ -224,3 +224,26 @@ async fn a_loss_of_access_reaches_an_approved_device_and_its_tokens() {
         eventually("Ada has access again", is_asked).await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
+async fn a_devices_codes_outlast_a_change_of_the_secret_key() {
+    let mut scene = Scene::on(Platform::on_real_servers().await).await;
+    let tool = scene.register_for_ada(json!({ "device_grant": true })).await;
+    let started = scene.start_device(&tool, &OPENID).await;
+
+    let identity = scene.platform.process("identity");
+    let earlier = identity.variable("USHER_SECRET_KEY").expect("a key");
+    identity.kill();
+    identity.start_again_with(&[
+        ("USHER_SECRET_KEY", "the second secret key of the identity service"),
+        ("USHER_EARLIER_SECRET_KEYS", &earlier),
+    ]);
+    scene.platform.wait_until_ready().await;
+    let is_approved = async || {
+        let page = scene.confirm(&started.path).await;
+        page.body.contains("The program is signed in").then_some(())
+    };
+    eventually("the other services know the new key", is_approved).await;
+    assert_eq!(scene.poll(&tool, &started.device_code).await.json()["scope"], "openid");
+}
