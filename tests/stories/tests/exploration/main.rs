@@ -43,6 +43,7 @@ explore!(
     replaced,
     renamed,
     nicknamed,
+    nickname_reused,
     brokered,
     handed_over,
     set_up_again,

@@ -144,7 +144,8 @@ impl World {
                 Identifiers::Entra | Identifiers::Nicknames => {
                     let replace =
                         |name| json!({ "op": "Replace", "path": name, "value": record[name] });
-                    let patch = json!({ "Operations": (["userName", "externalId", "emails", "active"].map(replace)) });
+                    let names = ["userName", "externalId", "displayName", "emails", "active"];
+                    let patch = json!({ "Operations": names.map(replace) });
                     self.scim(provider, "PATCH", &path, Some(&patch)).await?
                 }
             };

@@ -106,6 +106,12 @@ pub fn nicknamed() -> Start {
     }
 }
 
+/// SCIM has reported that Ann has left. Unknown to Usher, Alan has her address and her nickname now.
+pub fn nickname_reused() -> Start {
+    let later = vec![Dismiss(Ann, Seller, Reported), Hire(Alan, Staff, Unreported)];
+    Start { steps: [nicknamed().steps, later].concat(), topics: &[Employment], ..nicknamed() }
+}
+
 /// Ann is provisioned, and uses SSO through a broker.
 pub fn brokered() -> Start {
     Start {

@@ -24,7 +24,7 @@ pub enum Step {
     /// SCIM sends a person who had this address, and left before Usher heard of them.
     SendPredecessor(Person, Address),
     Send(Person, Provider),
-    /// Okta looks the `userName` up, and overwrites the user that it finds.
+    /// The provider looks the `userName` up, and overwrites the user that it finds.
     SendByName(Person, Provider),
     SendInCapitals(Person, Provider),
     SendDelete(Person, Provider),
@@ -279,7 +279,9 @@ fn scim_requests(truth: &Truth) -> Vec<Step> {
         steps.push(Send(who, provider));
         steps.extend(match (user.scim_id, truth.identifiers) {
             (Some(_), _) if !user.is_active => Some(SendDelete(who, provider)),
-            (None, Identifiers::Okta | Identifiers::Broker) => Some(SendByName(who, provider)),
+            (None, Identifiers::Okta | Identifiers::Broker | Identifiers::Nicknames) => {
+                Some(SendByName(who, provider))
+            }
             (None, Identifiers::Entra) => Some(SendInCapitals(who, provider)),
             _ => None,
         });

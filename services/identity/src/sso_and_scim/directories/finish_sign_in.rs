@@ -31,6 +31,7 @@ use crate::{
     entity::{directory, directory_conflict, scim_user, user},
     error::Error,
     foundation::device::Device,
+    sso_and_scim::scim_provisioning::find_twins,
 };
 
 /// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.
@@ -168,6 +169,13 @@ async fn sign_in(
     };
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
     let was_linked = user.subject_at(row.id) == Some(&claims.subject);
+    if was_linked
+        && user.provisioned_by != Some(row.id)
+        && let Some(email) = vouched_email.as_ref().filter(|email| email.as_str() != user.email)
+    {
+        let name = claims.name.as_ref().map_or("", |name| &name.display_name);
+        find_twins::note_sign_in(identity, &tx, row, &user, email, name).await?;
+    }
     let mut progress = match has_link {
         true => ChallengeProgress {
             goal: Goal::SignIn,

@@ -152,10 +152,16 @@ impl Update<'_> {
     }
 
     /// Returns the record's name, if this request has changed it. Until then, a name that the person has edited stays.
+    ///
+    /// A leaver without a stable `externalId` keeps their name until they return, because only that reveals a successor.
     fn new_name(&self, account: &user::Model) -> Option<PersonName> {
         let name = scim_user::name_of(self.after)?;
         let is_changed = self.before.and_then(scim_user::name_of).as_ref() != Some(&name);
-        is_changed.then(|| with_fitting_parts(name, &account.name()))
+        let is_in_doubt = account.has_cause(Cause::Directory)
+            && self.row.bound_external_id.is_none()
+            && account.has_other_name(&name.display_name);
+        let follows = if is_in_doubt { self.after.active } else { is_changed };
+        follows.then(|| with_fitting_parts(name, &account.name()))
     }
 
     async fn rename(&self, account: &mut user::Model, name: PersonName) -> Result<(), Refusal> {

@@ -30,6 +30,13 @@ pub(super) fn is_successor(
     before: &scim::User,
 ) -> bool {
     let sent = claimant.id.as_str();
+    // A nickname passes on with its address, so then only the name can show that another person has it.
+    if account.is_deactivated_by(claimant.directory)
+        && known.stable_external_id().is_none()
+        && account.has_other_name(&claimant.name)
+    {
+        return true;
+    }
     if !account.is_deactivated_by(claimant.directory) || account.leaver_external_id_hash.is_none() {
         return known.compare_external_id(sent) == Identifier::Other;
     }

@@ -39,6 +39,9 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     t12_a_user_name_adopts_no_account_of_another_name,
     #[long_on_postgres]
+    t12_a_leavers_nickname_returns_their_account_to_nobody_of_another_name,
+    t12_a_sign_in_reveals_the_second_account_of_a_renamed_person,
+    #[long_on_postgres]
     t12_a_deactivation_reaches_a_second_account_at_a_further_address,
     #[long_on_postgres]
     a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in,
@@ -171,6 +174,37 @@ async fn t12_a_deactivation_reaches_a_second_account_at_a_further_address(test_i
     scene.fixture.sign_in(STAFF).await.unwrap();
     assert_eq!(scene.set_active(&bob, false).await, 200);
     assert!(scene.fixture.sign_in(STAFF).await.is_err());
+}
+
+async fn t12_a_leavers_nickname_returns_their_account_to_nobody_of_another_name(
+    test_infra: TestInfra,
+) {
+    let scene = Scene::set(test_infra).await;
+    let sent = |name: &str, active: bool| json!({"userName": BOB, "externalId": "bob", "displayName": name, "active": active});
+    let bob = scene.create(sent("Bob Stone", true)).await;
+    assert_eq!(scene.set_active(&bob, false).await, 200);
+    assert_eq!(scene.patch(&bob, sent("Bob Miller", false)).await, 200);
+    assert_eq!(scene.set_active(&bob, true).await, 409);
+    assert_eq!(scene.user(&bob).await.display_name, "Bob Stone");
+
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.set_active(&bob, true).await, 200);
+    let returned = scene.user(&bob).await;
+    assert_eq!((returned.status(), &*returned.display_name), (UserStatus::Active, "Bob Miller"));
+}
+
+async fn t12_a_sign_in_reveals_the_second_account_of_a_renamed_person(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, vouched("ada", STAFF.0)).await.unwrap();
+    scene.create(json!({"userName": BOB, "displayName": "Bob Stone"})).await;
+    account_of(&scene, vouched("ada", BOB)).await.unwrap();
+    assert_eq!(scene.doubts().await, [], "Bob is her address's predecessor");
+
+    let second = scene.create(user(NEW, UUID)).await;
+    assert_eq!(account_of(&scene, vouched("ada", NEW)).await.as_ref(), Some(&ada));
+    assert_eq!(scene.doubts().await, [(Kind::Twins, ada.clone())]);
+    assert_eq!(scene.set_active(&second, false).await, 200);
+    assert_eq!(scene.user(&ada).await.status(), UserStatus::Suspended);
 }
 
 async fn a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in(test_infra: TestInfra) {
