@@ -16,9 +16,11 @@ use crate::{
     },
     entity::{
         directory_binding, directory_conflict, domain_claim,
+        scim_user::addresses_at,
         user::{self, Cause, Status},
     },
-    foundation::events::Actor,
+    error::Error,
+    foundation::{email_addresses::free_address, events::Actor},
     sso_and_scim::candidates::Candidates,
 };
 
@@ -30,6 +32,16 @@ impl Update<'_> {
             let before = account.clone();
             directory_binding::note_leaver(account, Some(self.row))?;
             user::save(self.tx, &before, account).await?;
+        }
+        // Invitations at the leaver's further addresses were meant for them. They pass to the account, and end with it.
+        let until_now = self.before.into_iter().filter(|before| before.active);
+        let addresses =
+            Vec::from_iter(until_now.flat_map(|before| addresses_at(before, self.domains)));
+        for email in addresses.iter().filter(|email| Some(*email) != addresses.first()) {
+            match free_address(identity, self.tx, email, account.id).await {
+                Err(Error::EmailTaken) => {}
+                freed => freed?,
+            }
         }
         let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
         if self.deletes {

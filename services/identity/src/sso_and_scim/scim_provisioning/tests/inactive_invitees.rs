@@ -19,6 +19,8 @@ testkit::on_both_databases!(
     an_inactive_user_leaves_an_invitation_to_its_reader,
     #[long_on_postgres]
     an_activation_before_the_invitee_joins_takes_the_invitation_over,
+    #[long_on_postgres]
+    a_deactivation_takes_the_invitation_at_a_further_address_along,
     same_person_moves_the_record_and_keeps_its_id_valid,
     #[long_on_postgres]
     an_account_that_was_used_is_never_removed_for_its_record,
@@ -37,6 +39,18 @@ async fn an_inactive_user_leaves_an_invitation_to_its_reader(test_infra: TestInf
     assert_eq!(account_of(&scene, vouched(ALAN, BOB)).await, Some(invited.clone()));
     assert_eq!(scene.delete(&ann).await, 204);
     assert_eq!(scene.user(&invited).await.status(), UserStatus::Active);
+}
+
+async fn a_deactivation_takes_the_invitation_at_a_further_address_along(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(json!({"userName": BOB, "emails": [{"value": NEW}]})).await;
+    let invited = scene.invite(BOB).await;
+    assert_eq!(scene.set_active(&ann, false).await, 200);
+    assert_eq!(scene.user(&invited).await.replaced_by_id, ann);
+
+    let successor = scene.invite(BOB).await;
+    assert_eq!(scene.delete(&ann).await, 204);
+    assert_eq!(scene.user(&successor).await.status(), UserStatus::Invited);
 }
 
 async fn an_activation_before_the_invitee_joins_takes_the_invitation_over(test_infra: TestInfra) {
