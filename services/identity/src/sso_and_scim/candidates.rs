@@ -1,6 +1,7 @@
 //! Reads the accounts that may be those of a directory's person. [`crate::domain::account_matching`] decides among them.
 
 mod lookups;
+pub(crate) mod twins;
 
 use std::collections::BTreeSet;
 

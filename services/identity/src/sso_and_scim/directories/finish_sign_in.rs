@@ -31,7 +31,7 @@ use crate::{
     entity::{directory, directory_conflict, scim_user, user},
     error::Error,
     foundation::device::Device,
-    sso_and_scim::scim_provisioning::find_twins,
+    sso_and_scim::candidates::twins,
 };
 
 /// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.
@@ -174,7 +174,7 @@ async fn sign_in(
         && let Some(email) = vouched_email.as_ref().filter(|email| email.as_str() != user.email)
     {
         let name = claims.name.as_ref().map_or("", |name| &name.display_name);
-        find_twins::note_sign_in(identity, &tx, row, &user, email, name).await?;
+        twins::note_sign_in(identity, &tx, row, &user, email, name).await?;
     }
     let mut progress = match has_link {
         true => ChallengeProgress {

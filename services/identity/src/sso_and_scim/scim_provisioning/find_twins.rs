@@ -1,7 +1,6 @@
-//! The second accounts of SCIM users that no request meets: those that 0.3.0 has made, and those that a sign-in shows.
+//! The search for the second accounts that 0.3.0 has made for SCIM users.
 
-use db::Transaction;
-use kernel::{Duration, EmailAddress, Time};
+use kernel::{Duration, Time};
 use sea_orm::{
     ExprTrait as _, Order, QueryOrder as _, QuerySelect as _, entity::prelude::*,
     sea_query::NullOrdering,
@@ -11,10 +10,9 @@ use service::Timer;
 use super::conflicts;
 use crate::{
     Identity,
-    domain::account_matching::{Doubt, Identifier},
     entity::{
         directory::{self, Column},
-        directory_binding, directory_conflict,
+        directory_conflict,
         scim_user::{self, Model},
         user::{self, Cause, Status},
     },
@@ -95,31 +93,6 @@ async fn search(
         }
     }
     Ok(())
-}
-
-/// Lists a conflict if a linked person signs in with the address of a SCIM user who may be they themselves.
-///
-/// SCIM creates that second account for a renamed person whose subject is not their `externalId`.
-pub(crate) async fn note_sign_in(
-    identity: &Identity,
-    tx: &Transaction,
-    directory: &directory::Model,
-    linked: &user::Model,
-    email: &EmailAddress,
-    name: &str,
-) -> Result<(), DbErr> {
-    let holder = user::of_email(email).one(&**tx).await?;
-    let Some(holder) = holder.filter(|holder| !holder.has_other_name(name)) else { return Ok(()) };
-    let row = scim_user::Entity::find_by_id((holder.id, directory.id)).one(&**tx).await?;
-    let Some(row) = row.filter(|row| row.is_active) else { return Ok(()) };
-    let known = directory_binding::identifiers(directory, &holder, Some(&row))?;
-    if known.compare_subject(&linked.directory_subject) == Identifier::Other {
-        return Ok(());
-    }
-    let domains = directory.domains(tx).await?;
-    let found = Candidates::of_record(tx, directory, &domains, &row.parse_record()?, false).await?;
-    let conflict = found.claimant.conflict(&identity.clock, Doubt::Twins, linked, Some(holder.id));
-    directory_conflict::store(tx, conflict).await
 }
 
 /// Returns false for the directory's active users. A leaver's twin must be active, and from before they left.

@@ -39,7 +39,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     t12_a_user_name_adopts_no_account_of_another_name,
     #[long_on_postgres]
-    t12_a_leavers_nickname_returns_their_account_to_nobody_of_another_name,
+    t12_a_leavers_nickname_admits_nobody_of_another_name,
     t12_a_sign_in_reveals_the_second_account_of_a_renamed_person,
     #[long_on_postgres]
     t12_a_deactivation_reaches_a_second_account_at_a_further_address,
@@ -176,9 +176,7 @@ async fn t12_a_deactivation_reaches_a_second_account_at_a_further_address(test_i
     assert!(scene.fixture.sign_in(STAFF).await.is_err());
 }
 
-async fn t12_a_leavers_nickname_returns_their_account_to_nobody_of_another_name(
-    test_infra: TestInfra,
-) {
+async fn t12_a_leavers_nickname_admits_nobody_of_another_name(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let sent = |name: &str, active: bool| json!({"userName": BOB, "externalId": "bob", "displayName": name, "active": active});
     let bob = scene.create(sent("Bob Stone", true)).await;
