@@ -1,8 +1,9 @@
 use api::notification::v1::{
     ReplayDeadLetterRequest, dead_letter_service_client::DeadLetterServiceClient,
 };
-use testkit::{eventually, with_token};
+use testkit::{eventually, settled, with_token};
 
+use super::kills::IN_FLIGHT;
 use crate::{lists::dead_letters, load::Ledger, outcome::Outcome, scene::Scene};
 
 /// The result of a mailer that crashed many times in a row.
@@ -34,6 +35,8 @@ pub async fn crash_in_a_loop(invitations: usize, crashes: usize) -> CrashLoopOut
     scene.platform.process("mailer").start_again();
     scene.platform.wait_until_ready().await;
     let sink = scene.sink();
+    // The backlog takes as long as the machine needs, so only a standstill ends this wait.
+    settled(scene.patience, || sink.taken(), || sink.taken() + IN_FLIGHT >= invitations).await;
     eventually("each event is mailed or a dead letter", async || {
         (sink.taken() + dead_letters(&scene).await.len() >= invitations).then_some(())
     })
