@@ -27,7 +27,7 @@ impl Replay {
         if let Some(earlier) = entry.before_end.as_ref().filter(|_| entry.is_removed()) {
             has_changed = match self.remove_rights(id, organisation, earlier).await {
                 // A refusal must not stop the removal. It has either suspended the member, or will refuse that too.
-                Err(status) if !is_failure(&status) => false,
+                Err(status) if is_refusal(&status) => false,
                 outcome => outcome?,
             };
         }
@@ -75,7 +75,7 @@ impl Replay {
             };
             match step {
                 Ok(()) if is_last => return Ok(true),
-                Err(status) if is_failure(&status) => return Err(status),
+                Err(status) if !is_refusal(&status) => return Err(status),
                 step => outcome = outcome.and(step).map(|()| true),
             }
         }
@@ -109,7 +109,8 @@ fn is_promoted(held: &Roles, entry: &Entry) -> bool {
     })
 }
 
-/// Returns true for an error that is no refusal, so that another run may succeed.
-fn is_failure(status: &Status) -> bool {
-    matches!(status.code(), Code::Aborted | Code::Internal | Code::Unavailable)
+/// Returns true for an error that every further run would meet too.
+fn is_refusal(status: &Status) -> bool {
+    use Code::{FailedPrecondition, InvalidArgument, NotFound, PermissionDenied};
+    matches!(status.code(), FailedPrecondition | InvalidArgument | NotFound | PermissionDenied)
 }
