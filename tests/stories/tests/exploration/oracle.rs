@@ -99,6 +99,7 @@ impl Truth {
         who: Person,
         provider: Provider,
         answer: Option<usize>,
+        is_update: bool,
     ) -> Outcome {
         let user = self.users[&(who, provider)];
         let channel = Channel::Scim(provider);
@@ -148,7 +149,18 @@ impl Truth {
             self.accounts[index].deactivated_by = Some(provider);
             return Ok(());
         }
-        before.judge_holder(who, account, Some(channel), Some(user.address))?;
+        let is_active_user =
+            account.provisioner == Some(provider) && account.deactivated_by.is_none();
+        match before.judge_holder(who, account, Some(channel), Some(user.address)) {
+            Err(Stop::Violation(_))
+                if is_update && is_active_user && !before.can_compare(account, channel) =>
+            {
+                return Err(Stop::Excused(
+                    "the provider has overwritten an active user with a nickname",
+                ));
+            }
+            outcome => outcome?,
+        }
         // The provider forgets the user whose vacant account has passed on.
         if let Some(former) = account
             .holder
@@ -238,13 +250,6 @@ impl Truth {
         });
         if is_unreported && !account.is_contested && !is_named && !can_compare(account) {
             return Err(Stop::Excused("an address was reassigned before SCIM sent the change"));
-        }
-        let is_active_user = matches!(channel, Some(Channel::Scim(provider))
-            if account.provisioner == Some(provider) && account.deactivated_by.is_none());
-        if is_active_user && !can_compare(account) {
-            return Err(Stop::Excused(
-                "the provider has overwritten an active user with a nickname",
-            ));
         }
         Err(Stop::Violation("a person gets another's account"))
     }

@@ -103,7 +103,8 @@ impl World {
         let path = format!("/Users/{}", self.truth.accounts[account].id.0);
         let answer = self.scim(provider, "DELETE", &path, None).await?;
         self.settle().await;
-        self.truth.judge_scim(&before, who, provider, (answer.status == 204).then_some(account))
+        let deleted = (answer.status == 204).then_some(account);
+        self.truth.judge_scim(&before, who, provider, deleted, false)
     }
 
     /// Changes a SCIM user in the provider's way, or creates one if Usher has none.
@@ -150,7 +151,8 @@ impl World {
                 }
             };
         }
-        if answer.status == 404 {
+        let is_update = answer.status != 404;
+        if !is_update {
             self.truth.user(who, provider).scim_id = None;
             answer = self.scim(provider, "POST", "/Users", Some(&record)).await?;
         }
@@ -159,7 +161,7 @@ impl World {
         if account.is_some() {
             self.truth.user(who, provider).scim_id = account;
         }
-        self.truth.judge_scim(&before, who, provider, account)
+        self.truth.judge_scim(&before, who, provider, account, is_update)
     }
 
     async fn scim(
