@@ -32,6 +32,8 @@ mod foundation {
     pub(crate) mod events;
     // Stores addresses, and keeps them unique.
     pub(crate) mod email_addresses;
+    // The accounts that may be those of a directory's person.
+    pub(crate) mod candidates;
     // Emailed links and one-time codes.
     pub(crate) mod links;
 }
@@ -82,8 +84,6 @@ mod clients {
 
 // People who come from a directory.
 mod sso_and_scim {
-    // The accounts that may be those of a directory's person.
-    pub(crate) mod candidates;
     // SSO and the LDAP search.
     pub(crate) mod directories;
     // Google, Microsoft and other providers of people's own accounts.

@@ -15,7 +15,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("", &["domain", "error", "entity", "migration", "state"]),
         ("foundation", &[
             "keys", "device", "rate_limits", "permissions", "appearance", "idempotency", "events", "email_addresses",
-            "links",
+            "candidates", "links",
         ]),
         ("authentication", &[
             "sessions", "sign_in_history", "passwords", "authenticators", "sign_in", "factors", "device_logins",
@@ -23,8 +23,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("accounts", &["users", "email_changes", "password_resets", "verifications", "owner"]),
         ("clients", &["service_accounts", "api_credentials", "openid", "sign_up"]),
         ("sso_and_scim", &[
-            "candidates", "directories", "social_providers", "linked_identities", "scim_provisioning",
-            "directory_conflicts",
+            "directories", "social_providers", "linked_identities", "scim_provisioning", "directory_conflicts",
         ]),
         ("data_care", &["resource_keys", "copies", "purge", "replay", "user_transfer", "sealed_sample", "after_restore"]),
         ("", &["consumers", "timers", "grpc"]),

@@ -81,6 +81,17 @@ impl Claimant {
         }
     }
 
+    pub(crate) fn of_sign_in(directory: Uuid, subject: &str, name: &str, email: &str) -> Self {
+        Self {
+            directory,
+            id: subject.to_owned(),
+            user_name: None,
+            name: name.to_owned(),
+            email: email.to_owned(),
+            is_active: true,
+        }
+    }
+
     /// Returns the hash by which the next attempt of the same person is recognised.
     pub(crate) fn hash(&self) -> Vec<u8> {
         hash(&self.id, self.user_name.as_deref())

@@ -12,7 +12,7 @@ use crate::{
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
-    domain::name_parts::with_fitting_parts,
+    domain::{account_matching::Identifier, name_parts::with_fitting_parts},
     entity::{
         directory,
         directory_binding::{self, Grounds},
@@ -20,6 +20,7 @@ use crate::{
     },
     error::Error,
     foundation::{
+        candidates::Candidates,
         email_addresses::{free_address, set_addresses},
         events::{publish_fields, publish_names},
         links::revocation,
@@ -90,7 +91,10 @@ impl FederatedLogin {
             self.follow_address(identity, tx, &domains, user).await?;
             return Ok(Vec::new());
         }
-        if self.was_linked || user.email != self.account_email {
+        if self.was_linked
+            || user.email != self.account_email
+            || self.has_other_account(identity, tx, &directory, &domains, user.id).await?
+        {
             return Err(Error::ChallengeInvalid);
         }
         let ended = self.link(identity, tx, &directory, user).await?;
@@ -100,6 +104,26 @@ impl FederatedLogin {
             self.follow_address(identity, tx, &domains, user).await?;
         }
         Ok(ended)
+    }
+
+    /// Repeats account matching. Returns true if the subject now leads to another account.
+    ///
+    /// During the challenge, SCIM may have created the person at another address, and even deactivated them.
+    async fn has_other_account(
+        &self,
+        identity: &Identity,
+        tx: &Transaction,
+        directory: &directory::Model,
+        domains: &[String],
+        chosen: Uuid,
+    ) -> Result<bool, Error> {
+        let name = self.name.as_deref().unwrap_or_default();
+        let email = self.vouched_email.as_deref().and_then(|email| EmailAddress::parse(email).ok());
+        let candidates =
+            Candidates::of_sign_in(tx, directory, domains, &self.subject, name, email.as_ref())
+                .await?;
+        let Ok(Some(found)) = candidates.decide(&identity.clock) else { return Ok(false) };
+        Ok(found.user.id != chosen && found.candidate.identifier != Identifier::Unknown)
     }
 
     /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.

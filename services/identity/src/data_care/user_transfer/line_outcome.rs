@@ -22,7 +22,7 @@ use crate::{
         imported_person,
         user::{self, Status},
     },
-    sso_and_scim::candidates::state_of,
+    foundation::candidates::state_of,
 };
 
 /// What happens to the account of a line.

@@ -30,8 +30,7 @@ use crate::{
     domain::required_factors::Goal,
     entity::{directory, directory_conflict, scim_user, user},
     error::Error,
-    foundation::device::Device,
-    sso_and_scim::candidates::twins,
+    foundation::{candidates::twins, device::Device},
 };
 
 /// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.

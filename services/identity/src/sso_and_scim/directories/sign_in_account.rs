@@ -34,13 +34,10 @@ use crate::{
         issuer::IssuerKind,
     },
     entity::{
-        directory, directory_binding,
-        directory_conflict::{self, Claimant},
-        scim_user::given_up_addresses,
-        user,
+        directory, directory_binding, directory_conflict, scim_user::given_up_addresses, user,
     },
     error::Error,
-    sso_and_scim::candidates::Candidates,
+    foundation::candidates::Candidates,
 };
 
 /// The account that a person of a directory gets.
@@ -235,15 +232,9 @@ async fn find_by_rule(
     email: Option<&EmailAddress>,
 ) -> Result<Found, Error> {
     let database = identity.database.read();
-    let claimant = Claimant {
-        directory: row.id,
-        id: claims.subject.clone(),
-        user_name: None,
-        is_active: true,
-        name: claims.name.clone().map(|it| it.display_name).unwrap_or_default(),
-        email: email.cloned().map(String::from).unwrap_or_default(),
-    };
-    let candidates = Candidates::of_sign_in(database, row, claimant, domains, email).await?;
+    let name = claims.name.as_ref().map_or("", |name| &name.display_name);
+    let candidates =
+        Candidates::of_sign_in(database, row, domains, &claims.subject, name, email).await?;
     let account = match candidates.decide(&identity.clock) {
         Ok(Some(account)) => account,
         other => return Ok(Found { conflict: other.err(), ..Found::default() }),

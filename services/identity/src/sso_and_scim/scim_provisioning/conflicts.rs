@@ -16,7 +16,7 @@ use crate::{
         directory_conflict::{Claimant, Model},
         scim_user, user,
     },
-    sso_and_scim::candidates::{Account, Candidates},
+    foundation::candidates::{Account, Candidates},
 };
 
 pub(super) const USER_NAME_TAKEN: scim::Error =

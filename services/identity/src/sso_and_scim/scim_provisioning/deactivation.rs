@@ -20,8 +20,7 @@ use crate::{
         user::{self, Cause, Status},
     },
     error::Error,
-    foundation::{email_addresses::free_address, events::Actor},
-    sso_and_scim::candidates::Candidates,
+    foundation::{candidates::Candidates, email_addresses::free_address, events::Actor},
 };
 
 impl Update<'_> {

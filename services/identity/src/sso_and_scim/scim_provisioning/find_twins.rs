@@ -16,7 +16,7 @@ use crate::{
         scim_user::{self, Model},
         user::{self, Cause, Status},
     },
-    sso_and_scim::candidates::{Candidates, Keys},
+    foundation::candidates::{Candidates, Keys},
 };
 
 /// Internal: directories that one process searches for twins in an hour.

@@ -31,8 +31,7 @@ use crate::{
         scim_user::{Column, Entity, Model, caseless_hash},
         user,
     },
-    foundation::email_addresses::placeholder,
-    sso_and_scim::candidates::Candidates,
+    foundation::{candidates::Candidates, email_addresses::placeholder},
 };
 
 pub(super) async fn list(
@@ -341,7 +340,8 @@ async fn write(
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
     if was_active || after.active {
         if candidates.has_history() {
-            let open = conflict.as_ref().map(|it| it.account_id);
+            let revealed = candidates.revealed_twin().filter(|_| after.active);
+            let open = conflict.as_ref().map(|conflict| conflict.account_id).or(revealed);
             directory_conflict::settle(tx, call.directory, candidates.claimant.hash(), open)
                 .await?;
         }

@@ -22,6 +22,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_first_link_is_refused_for_what_scim_sends_during_its_challenge,
     #[long_on_postgres]
+    a_person_who_leaves_during_their_first_challenge_stays_out,
+    #[long_on_postgres]
     an_address_is_in_doubt_while_sso_verifies_another_one,
     #[long_on_postgres]
     a_retired_account_returns_under_its_first_external_id,
@@ -331,6 +333,17 @@ async fn a_first_link_is_refused_for_what_scim_sends_during_its_challenge(test_i
         assert_eq!(scene.patch(&ann, sent).await, 200);
         assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
     }
+}
+
+async fn a_person_who_leaves_during_their_first_challenge_stays_out(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    fixture.want_factor(api::organisation::v1::SignInFactor::Code);
+    let token = fixture.sign_in_at(&scene.issuer, vouched(ANN, STAFF.0)).await.challenge_token;
+    fixture.enter_code(&token).await;
+    let renamed = scene.create(user(NEW, ANN)).await;
+    assert_eq!(scene.set_active(&renamed, false).await, 200);
+    assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
 }
 
 async fn a_number_that_is_equal_by_chance_gets_no_account(test_infra: TestInfra) {

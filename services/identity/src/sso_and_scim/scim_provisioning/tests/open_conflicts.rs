@@ -190,6 +190,11 @@ async fn t12_a_leavers_nickname_admits_nobody_of_another_name(test_infra: TestIn
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.patch(&bob, sent("Bob Lake", true)).await, 409);
 
+    // A decision of 0.5.0 has no name.
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    let forget = directory_conflict::Entity::update_many()
+        .col_expr(directory_conflict::Column::ClaimantName, Expr::value(""));
+    forget.exec(scene.fixture.database.write()).await.unwrap();
     assert_eq!(scene.set_active(&bob, true).await, 409);
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.set_active(&bob, true).await, 200);
@@ -200,15 +205,24 @@ async fn t12_a_leavers_nickname_admits_nobody_of_another_name(test_infra: TestIn
 async fn t12_a_sign_in_reveals_the_second_account_of_a_renamed_person(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ada = account_of(&scene, vouched("ada", STAFF.0)).await.unwrap();
+    let second = scene.create(user(NEW, UUID)).await;
+    // The next request ends a conflict that SCIM has caused, but not the one from a sign-in.
+    let at = |email| json!({"emails": [{"value": email, "primary": true}]});
+    assert_eq!(scene.patch(&second, at(STAFF.0)).await, 409);
+    assert_eq!(scene.doubts().await, [(Kind::Twins, ada.clone())]);
+    assert_eq!(scene.patch(&second, at(NEW)).await, 200);
+    assert_eq!(scene.doubts().await, []);
+
     scene.create(json!({"userName": BOB, "displayName": "Bob Stone"})).await;
     account_of(&scene, vouched("ada", BOB)).await.unwrap();
     assert_eq!(scene.doubts().await, [], "Bob is her address's predecessor");
 
-    let second = scene.create(user(NEW, UUID)).await;
     assert_eq!(account_of(&scene, vouched("ada", NEW)).await.as_ref(), Some(&ada));
+    assert_eq!(scene.patch(&second, at(NEW)).await, 200);
     assert_eq!(scene.doubts().await, [(Kind::Twins, ada.clone())]);
     assert_eq!(scene.set_active(&second, false).await, 200);
     assert_eq!(scene.user(&ada).await.status(), UserStatus::Suspended);
+    assert_eq!(scene.doubts().await, [], "a repeated deactivation would suspend her again");
 }
 
 async fn a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in(test_infra: TestInfra) {

@@ -25,6 +25,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_provisioned_invitee_signs_in_from_their_link,
     #[long_on_postgres]
+    a_link_to_a_user_name_works_beside_another_invitation,
+    #[long_on_postgres]
     another_inviters_name_never_stays,
     #[long_on_postgres]
     a_provisioned_account_gets_no_password_by_any_link,
@@ -134,6 +136,23 @@ async fn a_provisioned_invitee_signs_in_from_their_link(test_infra: TestInfra) {
         let callback = scene.fixture.sso_callback_of(&scene.issuer, person).await;
         assert_eq!(scene.fixture.come_back(callback).await.unwrap().user.unwrap().id, id);
     }
+}
+
+async fn a_link_to_a_user_name_works_beside_another_invitation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let (id, email) = (scene.invite(BOB).await, "ray@staff.example");
+    scene.invite(email).await;
+    scene.fixture.organisations().invitation = Some(Invitation {
+        invitee_id: id.clone(),
+        email: BOB.to_owned(),
+        state: InvitationState::Pending.into(),
+        ..Default::default()
+    });
+    let claims = json!({"sub": "b", "upn": BOB, "email": email, "email_verified": true});
+    scene.issuer.answer_with(claims, Signature::Genuine);
+    let person = Person::LinkToken("link".to_owned());
+    let callback = scene.fixture.sso_callback_of(&scene.issuer, person).await;
+    assert_eq!(scene.fixture.come_back(callback).await.unwrap().user.unwrap().id, id);
 }
 
 async fn another_inviters_name_never_stays(test_infra: TestInfra) {

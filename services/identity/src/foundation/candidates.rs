@@ -5,6 +5,7 @@ pub(crate) mod twins;
 
 use std::collections::BTreeSet;
 
+use api::identity::v1::DirectoryConflictKind as Kind;
 use db::{Connection, DbErr};
 use kernel::{Clock, EmailAddress, Uuid};
 use sea_orm::{
@@ -93,9 +94,11 @@ impl Candidates {
         let claimant = Claimant::of_record(directory, domains, record);
         let mut decisions =
             directory_conflict::of(directory, claimant.hash()).all(connection).await?;
-        // A nickname passes on with its address. So *Same person* holds only for the name that was decided on.
+        // A nickname passes on with its address. So *Same person* holds only for the name that was decided on. Releases up
+        // to 0.5.0 do not store that name, so the platform owner is asked again.
         for conflict in &mut decisions {
-            if stable.is_none() && names_differ(&conflict.claimant_name, &claimant.name) {
+            let decided = &conflict.claimant_name;
+            if stable.is_none() && (decided.is_empty() || names_differ(decided, &claimant.name)) {
                 conflict.is_same_person.take_if(|is_same| *is_same);
             }
         }
@@ -153,19 +156,21 @@ impl Candidates {
     pub(crate) async fn of_sign_in(
         connection: &Connection,
         row: &directory::Model,
-        claimant: Claimant,
         domains: &[String],
+        subject: &str,
+        name: &str,
         email: Option<&EmailAddress>,
     ) -> Result<Self, DbErr> {
-        let directory = claimant.directory;
-        let subject = claimant.id.clone();
+        let directory = row.id;
+        let claimant =
+            Claimant::of_sign_in(directory, subject, name, email.map_or("", EmailAddress::as_str));
         let id_of =
             |accounts: Select<user::Entity>| accounts.select_only().column(Column::Id).into_query();
-        let mut lookup = id_of(user::of_subject(directory, &subject));
-        add_owners_of(connection, &mut lookup, directory, &subject);
-        let is_stable = row.relation().is_stable(&subject);
+        let mut lookup = id_of(user::of_subject(directory, subject));
+        add_owners_of(connection, &mut lookup, directory, subject);
+        let is_stable = row.relation().is_stable(subject);
         if is_stable {
-            lookup.union(UnionType::All, own_leavers(connection, directory, &subject));
+            lookup.union(UnionType::All, own_leavers(connection, directory, subject));
         }
         if let Some(email) = email {
             for column in [EmailHash, UserNameHash] {
@@ -181,9 +186,9 @@ impl Candidates {
         let mut equal_records = 0;
         for Account { candidate, user, record } in &mut found.accounts {
             let mut known = identifiers(row, user, record.as_ref())?;
-            candidate.identifier = known.compare_subject(&subject);
+            candidate.identifier = known.compare_subject(subject);
             known.subject = None;
-            if matches!(known.compare_subject(&subject), Identifier::Same | Identifier::Alike) {
+            if matches!(known.compare_subject(subject), Identifier::Same | Identifier::Alike) {
                 equal_records += 1;
             }
         }
@@ -221,7 +226,7 @@ impl Candidates {
                 _ if is_deleted_leaver
                     && (is_reached || is_placeholder(&user.email))
                     && is_stable
-                    && user.has_left_as(Some(&subject)) =>
+                    && user.has_left_as(Some(subject)) =>
                 {
                     Identifier::Same
                 }
@@ -302,6 +307,14 @@ impl Candidates {
     /// Returns true if the person has met a conflict before.
     pub(crate) fn has_history(&self) -> bool {
         !self.decisions.is_empty()
+    }
+
+    /// Returns the second account that [a sign-in has revealed](twins). It has none of the record's addresses, so no SCIM
+    /// request can show that its conflict has ended.
+    pub(crate) fn revealed_twin(&self) -> Option<Uuid> {
+        let mut twins = self.decisions.iter().filter(|conflict| conflict.kind() == Kind::Twins);
+        let revealed = twins.find(|conflict| conflict.claimant_email != conflict.account_email);
+        revealed.map(|conflict| conflict.account_id)
     }
 
     /// Returns the person's account, `None` for a new one, or a conflict that is not stored yet.
