@@ -65,7 +65,9 @@ async fn filters(grace: &Browser, members: &str) {
     // A slash in a field is text.
     grace.type_keys("/").await;
     assert_eq!(grace.value("document.activeElement.value").await, "mar/");
-    grace.choose("state", "Suspended").await;
+    // Unlike a key, WebDriver's choice of an option sends no `input` event.
+    grace.value("state.focus()").await;
+    grace.type_keys("Susp").await;
     grace.sees("Show everybody").await;
     grace.reload().await;
     assert_eq!(grace.value("state.value").await, "suspended");
