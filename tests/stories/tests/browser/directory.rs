@@ -294,7 +294,7 @@ impl Provider for OtherUsher {
     }
 
     async fn sign_in(&self, browser: &Browser, person: &LdapPerson) {
-        browser.sees("Service Manager").await;
+        browser.arrives_at(&self.issuer).await;
         browser.sign_in(&person.mail).await;
     }
 }
