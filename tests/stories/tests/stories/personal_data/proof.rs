@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 30] = [
+const OPAQUE: [&str; 31] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -50,6 +50,7 @@ const OPAQUE: [&str; 30] = [
     "organisation.facts.subject_id",
     "organisation.group_members.user_id",
     "organisation.invitation_import_rows.message",
+    "organisation.join_links.creator_id",
     "organisation.memberships.subject_id",
 ];
 
@@ -91,6 +92,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     let former = Box::pin(site.former_member(&provisioned.staff)).await;
     provisioned.staff.scim.set_active(&provisioned.id, false).await;
     let disputed = Box::pin(site.disputed_person()).await;
+    let creator = Box::pin(site.creator_of_join_link()).await;
     Box::pin(site.bounced_invitee()).await;
     let shop = site.scene.register(json!({ "open": true, "registration": "everybody" })).await;
     let registered = Box::pin(sign_up(&site.scene, &shop, "plantedregistered@example.com")).await;
@@ -106,6 +108,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     site.erase(&provisioned.id).await;
     site.erase(&former).await;
     site.erase(&disputed).await;
+    site.erase(&creator).await;
     site.erase(&registered).await;
     for evidence in reviews {
         let items = eventually("the review no longer names the person", async || {

@@ -226,6 +226,15 @@ impl Site {
         id
     }
 
+    /// Enrols an administrator who creates a join link. Returns their identifier.
+    pub async fn creator_of_join_link(&self) -> String {
+        let Scene { platform, owner, school, .. } = &self.scene;
+        let person = platform.member(owner, school, "plantedcreator@example.com", "admin").await;
+        let link = json!({ "allowed_domains": ["pupils.example"] });
+        self.create(&person, &format!("/api/organisations/{school}/join-links"), &link).await;
+        text(&person.get("/api/me").await.expect(200)["id"])
+    }
+
     /// Provisions a person who loses two memberships, whose attributes wait for a return. Returns their identifier.
     pub async fn former_member(&self, staff: &Provisioning) -> String {
         let Scene { owner, trust, school, .. } = &self.scene;
