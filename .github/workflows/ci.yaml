@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Tests wait until killed processes are reaped, and the servers keep their data in /dev/shm.
       options: --init --shm-size 6g
     steps:

@@ -2,6 +2,10 @@
 
 use std::{error::Error, path::Path, process::Command};
 
+// Cargo.toml names these only for their features. Without a use, Cargo would warn of them.
+use syn2 as _;
+use syn3 as _;
+
 fn main() -> Result<(), Box<dyn Error>> {
     // Every commit and every checkout adds a line to this log.
     let log = git(&["rev-parse", "--git-path", "logs/HEAD"]).filter(|log| Path::new(log).exists());

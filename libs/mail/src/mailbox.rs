@@ -9,7 +9,7 @@ use std::{
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use kernel::{Clock, Time, Uuid};
 use lettre::{Address, Message, message::header::ContentType};
-use mail_parser::{MessageParser, MimeHeaders as _};
+use mail_parser::{AddressList, MessageParser};
 use serde::Serialize;
 
 /// A mailbox of files in a folder, which the first email creates. It keeps only the newest emails.
@@ -88,7 +88,7 @@ impl Mailbox {
     pub fn read(&self, id: Uuid) -> Option<MailboxEntry> {
         let raw = std::fs::read(self.directory.join(format!("{id}.eml"))).ok()?;
         let mail = MessageParser::default().parse(&raw)?;
-        let address = |address: Option<&mail_parser::Address<'_>>| {
+        let address = |address: Option<AddressList<'_>>| {
             let first = address.and_then(|address| address.first());
             first.and_then(|first| first.address()).unwrap_or_default().to_owned()
         };
@@ -98,7 +98,7 @@ impl Mailbox {
         for part in mail.attachments() {
             if let Some(id) = part.content_id() {
                 let url =
-                    format!("data:image/png;base64,{}", BASE64_STANDARD.encode(part.contents()));
+                    format!("data:image/png;base64,{}", BASE64_STANDARD.encode(part.decoded()));
                 html = html.replace(&format!("src=\"cid:{id}\""), &format!("src=\"{url}\""));
             }
         }

@@ -35,6 +35,7 @@ pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
 }
 
 fn client_trusting(authorities: RootCertStore) -> Arc<ClientConfig> {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
     let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
         .unwrap_or_else(|error| unreachable!("ring supports the default TLS versions: {error}"));
@@ -55,6 +56,7 @@ pub(crate) fn server(settings: &Settings) -> anyhow::Result<Option<FromFiles<Ser
 }
 
 fn server_config(pem: &Pem) -> anyhow::Result<ServerConfig> {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
     let provider = Arc::new(ring::default_provider());
     let builder = ServerConfig::builder_with_provider(provider.clone())
         .with_safe_default_protocol_versions()?;

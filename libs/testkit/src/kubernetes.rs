@@ -24,8 +24,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::{
     TlsAcceptor,
     rustls::{
-        ServerConfig,
-        crypto::ring::default_provider,
+        ServerConfig, crypto,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     },
     server::TlsStream,
@@ -78,11 +77,13 @@ impl Kubernetes {
         this.renew_bearer();
         let chain = CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).expect("PEM");
         let key = PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).expect("PEM");
-        let config = ServerConfig::builder_with_provider(Arc::new(default_provider()))
-            .with_safe_default_protocol_versions()
-            .expect("TLS versions")
-            .with_no_client_auth()
-            .with_single_cert(vec![chain], key);
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
+        let config =
+            ServerConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()))
+                .with_safe_default_protocol_versions()
+                .expect("TLS versions")
+                .with_no_client_auth()
+                .with_single_cert(vec![chain], key);
         let private = TlsListener(private, Arc::new(config.expect("a certificate")).into());
         let routes: Router = Router::new().fallback(answer).with_state((this.clone(), true));
         tokio::spawn(async move { axum::serve(private, routes).await });

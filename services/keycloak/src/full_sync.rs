@@ -150,7 +150,6 @@ async fn sync_all(service: &Service) -> anyhow::Result<usize> {
 
 #[cfg(test)]
 mod tests {
-    use futures::FutureExt as _;
 
     use super::*;
 

@@ -62,10 +62,7 @@ pub(crate) struct Envelope<'a> {
 /// auto-responders to ignore it (RFC 3834).
 ///
 /// No text can break out of its place. In headers, control characters become spaces. Both bodies are
-/// quoted-printable, with CRLF at line ends.
-///
-/// lettre would choose `7bit` for plain ASCII. Before 0.11.24 it also let a bare CR or LF in such a body
-/// reach the SMTP conversation.
+/// quoted-printable, with CRLF at line ends, although lettre would choose `7bit` for plain ASCII.
 pub(crate) fn compose(
     envelope: Envelope<'_>,
     subject: &str,

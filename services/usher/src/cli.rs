@@ -393,7 +393,7 @@ impl Cli {
 mod tests {
     use std::collections::BTreeSet;
 
-    use clap::{CommandFactory as _, ValueEnum as _};
+    use clap::CommandFactory as _;
     use service::SETTINGS;
 
     use super::*;

@@ -70,7 +70,7 @@ async fn refresh_all(application: &Application, person: &str) -> Result<f64> {
 /// Signs a text as long as an ID token on all cores. Returns the number a second.
 fn plain_signatures(algorithm: &str, cores: usize) -> Result<f64> {
     let random = SystemRandom::new();
-    let rsa = rsa::RsaPrivateKey::new(&mut rand::rng(), 2_048)?.to_pkcs8_der()?;
+    let rsa = rsa::PrivateKey::new(&mut rand::rng(), 2_048)?.to_pkcs8_der()?;
     let rsa = RsaKeyPair::from_pkcs8(rsa.as_bytes())?;
     let curve = &ECDSA_P256_SHA256_FIXED_SIGNING;
     let document = EcdsaKeyPair::generate_pkcs8(curve, &random)?;

@@ -3,11 +3,8 @@
 //
 // Its settings are environment variables: `PORT`, `ISSUER` and `CLIENT_ID`. `JOSE` is the path of the module.
 
-import { webcrypto } from 'node:crypto';
 import { createServer } from 'node:http';
 
-// The module needs this. Node.js 18, which Debian 12 has, does not define it.
-globalThis.crypto ??= webcrypto;
 const { PORT, ISSUER, CLIENT_ID, JOSE } = process.env;
 const jose = await import(JOSE);
 

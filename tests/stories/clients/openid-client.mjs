@@ -3,12 +3,10 @@
 // Its settings are environment variables: `PORT`, `ISSUER`, `CLIENT_ID` and `CLIENT_SECRET`, which is empty
 // for a public application. `OPENID_CLIENT` is the path of the module.
 
-import { randomUUID, webcrypto } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { inspect } from 'node:util';
 
-// The module needs this. Node.js 18, which Debian 12 has, does not define it.
-globalThis.crypto ??= webcrypto;
 const { PORT, ISSUER, CLIENT_ID, CLIENT_SECRET, OPENID_CLIENT } = process.env;
 const openid = await import(OPENID_CLIENT);
 

@@ -199,19 +199,16 @@ fn spawn(command: &mut Command) -> Child {
     command.spawn().expect("the usher binary: `cargo build` or `cargo test --workspace` builds it")
 }
 
-/// Returns the path of `usher`, which the build puts into the same folder as this test.
+/// Returns the path of `usher`, which the build puts into the folder of this test or one above it.
 ///
 /// The option `--program` of `cargo xtask bench` and `cargo xtask faults` chooses another one.
 pub fn binary() -> PathBuf {
     if let Some(program) = std::env::var_os("USHER_TEST_PROGRAM") {
         return program.into();
     }
-    let mut path = std::env::current_exe().expect("this test's path");
-    path.pop();
-    if path.ends_with("deps") {
-        path.pop();
-    }
-    path.join("usher")
+    let test = std::env::current_exe().expect("this test's path");
+    let mut candidates = test.ancestors().map(|folder| folder.join("usher"));
+    candidates.find(|path| path.is_file()).expect("`cargo build` has built usher")
 }
 
 /// Returns the library for `LD_PRELOAD` that shifts a program's clock by the variables `FAKETIME…`.

@@ -27,8 +27,8 @@ pub(crate) const REDIS: Program =
     Program::new("redis-server").conda("redis-server=8.8.0").debian("redis-server");
 pub(crate) const PATRONI: Program = Program::new("patroni").debian("patroni python3-pysyncobj");
 pub(crate) const NEXTEST: Program = Program::new("cargo-nextest").conda("cargo-nextest=0.9.132");
-pub(crate) const NPM: Program = Program::new("npm").conda("nodejs=22").debian("npm");
-pub(crate) const PYTHON: Program = Program::new("python3").conda("python=3.12").debian("python3");
+pub(crate) const NPM: Program = Program::new("npm").conda("nodejs=26").debian("npm");
+pub(crate) const PYTHON: Program = Program::new("python3").conda("python=3.15").debian("python3");
 pub(crate) const PIP: Program = Program { name: "pip3", ..PYTHON }.debian("python3-pip");
 pub(crate) const MAVEN: Program = Program::new("mvn").debian("maven");
 

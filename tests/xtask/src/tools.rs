@@ -41,7 +41,7 @@ const TOOLS: &[Tool] = &[
     Tool::new("Redis", Scope::Main, &[REDIS]),
     Tool::new("Chromium", Scope::Main, &[CHROMEDRIVER, NPM]).with(&[
         ("USHER_TEST_CHROMEDRIVER", OnPath(CHROMEDRIVER)),
-        ("USHER_TEST_AXE", Npm("axe-core", "4.14.1", "axe.min.js")),
+        ("USHER_TEST_AXE", Npm("axe-core", "4.14.2", "axe.min.js")),
     ]),
     Tool::new("curl", Scope::Main, &[CURL]),
     Tool::new("jq", Scope::Main, &[JQ]),
@@ -63,7 +63,7 @@ const TOOLS: &[Tool] = &[
     // Its checks also depend on its client and its models.
     Tool::new("scim2-tester", Scope::Long, &[PYTHON, PIP]).with(&[(
         "USHER_TEST_SCIM_TESTER",
-        PyPi("scim2-tester", "0.6.5", &["scim2-client[httpx2]==0.14.1", "scim2-models==0.12.4"]),
+        PyPi("scim2-tester", "0.6.5", &["scim2-client[httpx2]==0.14.1", "scim2-models==0.12.7"]),
     )]),
     Tool::new("oauth2-proxy", Scope::Clients, &[OAUTH2_PROXY])
         .with(&[("USHER_TEST_OAUTH2_PROXY", OnPath(OAUTH2_PROXY))]),
@@ -73,7 +73,7 @@ const TOOLS: &[Tool] = &[
     )]),
     Tool::new("django-allauth", Scope::Clients, &[PYTHON, PIP]).with(&[(
         "USHER_TEST_ALLAUTH",
-        PyPi("django-allauth", "65.23.4", &["django-allauth[socialaccount]", "django==5.2.20"]),
+        PyPi("django-allauth", "65.25.0", &["django-allauth[socialaccount]", "django==6.1.4"]),
     )]),
     Tool::new("Auth.js", Scope::Clients, &[NPM])
         .with(&[("USHER_TEST_AUTHJS", NodeModules("@auth/express", "0.12.3", &["express@5.3.0"]))]),
@@ -82,13 +82,13 @@ const TOOLS: &[Tool] = &[
         Npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js"),
     )]),
     Tool::new("jose", Scope::Clients, &[NPM])
-        .with(&[("USHER_TEST_JOSE", Npm("jose", "6.3.1", "dist/webapi/index.js"))]),
+        .with(&[("USHER_TEST_JOSE", Npm("jose", "6.3.3", "dist/webapi/index.js"))]),
     Tool::new("express-oauth2-jwt-bearer", Scope::Clients, &[NPM]).with(&[(
         "USHER_TEST_EXPRESS_BEARER",
         NodeModules(
             "express-oauth2-jwt-bearer",
-            "1.10.0",
-            &["express@5.3.0", "jose@6.3.1", "openid-client@6.9.1"],
+            "1.11.0",
+            &["express@5.3.0", "jose@6.3.3", "openid-client@6.9.1"],
         ),
     )]),
     Tool::new("MCP", Scope::Clients, &[NPM]).with(&[(
@@ -98,10 +98,10 @@ const TOOLS: &[Tool] = &[
             "2.6.0",
             &[
                 "@modelcontextprotocol/server@2.6.0",
-                "@modelcontextprotocol/express@2.0.2",
-                "@modelcontextprotocol/node@2.1.2",
+                "@modelcontextprotocol/express@2.0.3",
+                "@modelcontextprotocol/node@2.1.3",
                 "express@5.3.0",
-                "jose@6.3.1",
+                "jose@6.3.3",
             ],
         ),
     )]),

@@ -187,6 +187,7 @@ async fn serve_tls(certificate: &str, message: &str) -> SocketAddr {
     let ca = CertificateDer::from_pem_file(format!("{CERTIFICATES}/{certificate}")).unwrap();
     let key = PrivateKeyDer::from_pem_file(format!("{CERTIFICATES}/self-signed/tls.key")).unwrap();
     let key = CertifiedKey::new(vec![ca], ring::sign::any_supported_type(&key).unwrap());
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
     let config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
         .unwrap()

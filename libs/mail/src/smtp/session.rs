@@ -50,6 +50,7 @@ pub(super) fn tls_connector(ca: &str) -> anyhow::Result<TlsConnector> {
     for certificate in CertificateDer::pem_slice_iter(ca.as_bytes()) {
         roots.add(certificate?)?;
     }
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
     let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()?;
     Ok(Arc::new(config.with_root_certificates(roots).with_no_client_auth()).into())

@@ -46,8 +46,9 @@ impl Proxy {
         if !matches!(url.scheme(), "http" | "https") || url.as_str().parse::<Uri>().is_err() {
             return Err(());
         }
-        let matcher = Matcher::builder().https(url.as_str()).no(no_proxy.as_str()).build();
-        Ok(Self { url, no_proxy, matcher: Arc::new(matcher) })
+        let matcher = Matcher::builder().https(url.as_str()).no(no_proxy.as_str());
+        let matcher = Arc::new(matcher.build_strict().map_err(drop)?);
+        Ok(Self { url, no_proxy, matcher })
     }
 
     /// Tests that the proxy accepts connections.

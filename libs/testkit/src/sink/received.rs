@@ -34,7 +34,7 @@ impl Mail {
     /// Returns the text of a header, decoded.
     pub fn header(&self, name: &str) -> Option<String> {
         let mail = MessageParser::default().parse(&self.raw).expect("a mail that can be parsed");
-        mail.header(name.to_owned()).and_then(|value| value.as_text().map(str::to_owned))
+        mail.headers().value(name).and_then(|value| value.as_text().map(str::to_owned))
     }
 
     /// Returns the invitation link from the plain text, as a person would find it.

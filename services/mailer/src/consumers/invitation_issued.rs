@@ -273,7 +273,8 @@ mod tests {
         assert_eq!(mail.body_html(0).unwrap().trim_end(), "<p>Hello Ada</p>");
         assert_eq!(mail.date().unwrap().to_rfc3339(), "2026-06-01T12:00:00Z");
         assert_eq!(mail.message_id(), Some(format!("delivery-{}@usher", event.id).as_str()));
-        assert_eq!(mail.header_raw("Auto-Submitted").map(str::trim), Some("auto-generated"));
+        let automatic = mail.headers().get("Auto-Submitted").unwrap();
+        assert_eq!(automatic.raw_value().trim_ascii(), b"auto-generated");
     }
 
     #[tokio::test(flavor = "multi_thread")]

@@ -28,7 +28,8 @@ pub(crate) fn assert_is_one_clean_mail(fixture: &TestService, attack: &str) {
     }
 
     let mail = MessageParser::default().parse(&mails[0].raw).unwrap();
-    let names: Vec<_> = mail.headers().iter().map(|header| header.name().to_lowercase()).collect();
+    let names: Vec<_> =
+        mail.headers().iter().map(|header| header.raw_name().to_lowercase()).collect();
     let expected = [
         "from",
         "to",
@@ -40,11 +41,11 @@ pub(crate) fn assert_is_one_clean_mail(fixture: &TestService, attack: &str) {
         "content-type",
     ];
     assert_eq!(names, expected, "{attack:?}");
-    let to: Vec<_> = mail.to().unwrap().iter().map(|to| to.address().unwrap()).collect();
+    let to: Vec<_> = mail.to().unwrap().mailboxes().map(|to| to.address().unwrap()).collect();
     assert_eq!(to, ["ada@example.com"], "{attack:?}");
     assert!(mail.subject().unwrap().starts_with("before"), "{attack:?}");
     assert!(mail.body_text(0).unwrap().contains("after"), "{attack:?}");
     assert!(mail.body_html(0).unwrap().contains("after"), "{attack:?}");
-    let parts = (mail.text_body_count(), mail.html_body_count(), mail.attachment_count());
+    let parts = (mail.text_body().len(), mail.html_body().len(), mail.attachments().len());
     assert_eq!(parts, (1, 1, 0));
 }

@@ -8,10 +8,7 @@
 //! parser for whole emails would follow any depth of nesting.
 
 use mail::ReturnTag;
-use mail_parser::{
-    ContentType, Message, MessageParser, MimeHeaders as _,
-    decoders::{base64::base64_decode, quoted_printable::quoted_printable_decode},
-};
+use mail_parser::{ContentType, Encoding, Message, MessageParser};
 
 use crate::domain::{
     bounce::{Kind, Report, mailbox, parse_feedback, parse_status},
@@ -79,12 +76,12 @@ fn plain_text(part: &[u8]) -> Option<String> {
         return None;
     }
     let encoding = field_text(head, "Content-Transfer-Encoding").unwrap_or_default();
-    let decoded = match encoding.to_lowercase().as_str() {
-        "base64" => base64_decode(body),
-        "quoted-printable" => quoted_printable_decode(body),
-        _ => None,
+    let encoding = match encoding.to_lowercase().as_str() {
+        "base64" => Encoding::Base64,
+        "quoted-printable" => Encoding::QuotedPrintable,
+        _ => Encoding::None,
     };
-    Some(String::from_utf8_lossy(decoded.as_deref().unwrap_or(body)).into_owned())
+    Some(String::from_utf8_lossy(&encoding.decode(body)).into_owned())
 }
 
 /// Returns the first `Message-ID` in a text that contains the returned email.
@@ -119,7 +116,7 @@ fn content_type(head: &[u8]) -> String {
     part.and_then(|part| part.content_type().map(type_name)).unwrap_or_default()
 }
 
-fn type_name(kind: &ContentType<'_>) -> String {
+fn type_name(kind: ContentType<'_>) -> String {
     format!("{}/{}", kind.ctype(), kind.subtype().unwrap_or_default()).to_ascii_lowercase()
 }
 

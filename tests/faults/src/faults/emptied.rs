@@ -61,7 +61,7 @@ pub async fn empty_broker(invitations: usize, waits: bool, disabled_guard: &str)
         update("updated_at = updated_at - interval '3 minutes'").await;
     }
     scene.until_all_mailed(&ledger).await;
-    let recovery = Some(start.elapsed()).filter(|_| scene.sink().taken() == invitations);
+    let recovery = (scene.sink().taken() == invitations).then(|| start.elapsed());
     if recovery.is_some() {
         let is_listed =
             async || (count(&scene, InvitationDeliveryState::Failed).await == 1).then_some(());

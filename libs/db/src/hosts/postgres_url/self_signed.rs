@@ -37,6 +37,7 @@ impl PostgresUrl {
             Some(file) => tokio::fs::read(file).await?,
             None => return Ok(false),
         };
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
         let provider = crypto::ring::default_provider();
         let verifier = PinVerifier {
             certificates: CertificateDer::pem_slice_iter(&pem).map_while(Result::ok).collect(),

@@ -40,6 +40,7 @@ async fn read_until(stream: &mut (impl AsyncRead + Unpin), end: &str, log: &Mute
 impl TestProxy {
     async fn start() -> Self {
         let chain = vec![CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).unwrap()];
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
         let tls = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .unwrap()

@@ -141,8 +141,8 @@ mod tests {
     #[test]
     fn a_header_that_is_not_ascii_is_read() {
         let mut headers = HeaderMap::new();
-        headers.insert(USER_AGENT, "Firefox/140 Bücherei".parse().unwrap());
-        headers.insert("x-forwarded-for", "büro, 192.0.2.7".parse().unwrap());
+        headers.insert(USER_AGENT, "Firefox/140 Bücherei".as_bytes().try_into().unwrap());
+        headers.insert("x-forwarded-for", "büro, 192.0.2.7".as_bytes().try_into().unwrap());
         assert_eq!(device_name(&headers), "Firefox");
         let proxy = IpAddr::from([10, 0, 0, 1]);
         assert_eq!(find_source(proxy, &headers, &[proxy.into()]).ip.to_string(), "192.0.2.7");

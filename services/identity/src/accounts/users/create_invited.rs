@@ -239,7 +239,7 @@ fn new_password() -> Result<SecretString, Error> {
 #[cfg(test)]
 mod tests {
     use api::identity::v1::{CreateSessionRequest, User, UserStatus};
-    use sea_orm::{ColumnTrait as _, QueryFilter as _, sea_query::Expr};
+    use sea_orm::sea_query::Expr;
     use secrecy::ExposeSecret as _;
     use testkit::TestInfra;
 

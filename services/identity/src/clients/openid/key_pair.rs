@@ -27,7 +27,7 @@ pub(super) enum KeyPair {
 pub(super) fn create(algorithm: Algorithm) -> Option<Vec<u8>> {
     match algorithm {
         Algorithm::Rs256 => {
-            let key = rsa::RsaPrivateKey::new(&mut rand::rng(), RSA_BITS).ok()?;
+            let key = rsa::PrivateKey::new(&mut rand::rng(), RSA_BITS).ok()?;
             Some(key.to_pkcs8_der().ok()?.as_bytes().to_vec())
         }
         Algorithm::Es256 => {

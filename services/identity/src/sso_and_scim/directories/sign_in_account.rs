@@ -169,7 +169,7 @@ pub(super) async fn find_account(
         matched.account = match known {
             Some(known) if known.id == invitee.id => Some(known),
             // The person has a new address, and was invited at that. Their account takes the invitation over.
-            Some(known) => Some(known).filter(|_| is_unused && is_vouched),
+            Some(known) => (is_unused && is_vouched).then_some(known),
             // Linking the account of a user name would leave the person with two, and their real one without SSO.
             None if is_unused
                 && vouched_holder.is_some_and(|it| it.status != user::Status::Invited) =>

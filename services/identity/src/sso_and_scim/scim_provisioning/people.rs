@@ -278,11 +278,8 @@ async fn write(
     candidates.claimant.is_active = after.active;
     // A person whom the platform owner has confirmed replaces the account's `externalId`, even with a nickname.
     let is_confirmed = after.active && candidates.is_confirmed(id);
-    let known = directory_binding::identifiers(
-        &directory,
-        &account,
-        Some(&stored).filter(|_| !is_confirmed),
-    )?;
+    let known =
+        directory_binding::identifiers(&directory, &account, (!is_confirmed).then_some(&stored))?;
     let is_successor = after.active
         && !is_confirmed
         && conflicts::is_successor(&candidates.claimant, &account, &known, &before);

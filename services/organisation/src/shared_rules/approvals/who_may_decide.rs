@@ -155,8 +155,8 @@ impl RequestFacts {
                 self.named.find(application, invitation.application_roles.split_whitespace())?,
             ));
         }
-        let default = Some(offered.application.default_role_id)
-            .filter(|_| offered.application.assign_on_invite);
+        let default =
+            offered.application.assign_on_invite.then_some(offered.application.default_role_id);
         let access = self.defaults.iter().filter(|role| Some(role.id) == default).cloned();
         Some((offered, access.collect()))
     }

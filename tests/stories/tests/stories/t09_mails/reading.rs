@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use html5gum::{Token, Tokenizer, emitters::default::DefaultEmitter};
-use mail_parser::{Address, MessageParser};
+use mail_parser::{AddressList, MessageParser};
 
 use super::{
     run::{ReceivedMail, StoryRun},
@@ -132,7 +132,7 @@ impl RenderedMail {
         assert_eq!(author, run.sender_address());
         assert_eq!(only(mail.reply_to()), ("", run.reply_to().as_str()), "{whole}");
         let named = |text: &str| named(scene, run, text);
-        let parts = mail.parts.iter().filter_map(mail_parser::MimeHeaders::content_type);
+        let parts = mail.parts().filter_map(|part| part.content_type());
         Self {
             headers: header_names(whole),
             parts: parts
@@ -148,9 +148,9 @@ impl RenderedMail {
 }
 
 /// Returns the name and the address of a header that must have exactly one.
-fn only<'a>(header: Option<&'a Address<'a>>) -> (&'a str, &'a str) {
-    let list = header.and_then(Address::as_list).expect("a list of addresses");
-    let [one] = list else { panic!("one address: {list:?}") };
+fn only(header: Option<AddressList<'_>>) -> (&str, &str) {
+    let list = header.filter(|list| !list.has_groups()).expect("a list of addresses");
+    let [one] = list.mailboxes().collect::<Vec<_>>()[..] else { panic!("one address: {list:?}") };
     (one.name().unwrap_or_default(), one.address().unwrap_or_default())
 }
 

@@ -1,5 +1,5 @@
 use api::identity::v1::ChangePasswordRequest;
-use base64::{Engine as _, engine::general_purpose::STANDARD};
+use base64::engine::general_purpose::STANDARD;
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
 use sea_orm::{EntityTrait as _, sea_query::Expr};
 use testkit::TestInfra;

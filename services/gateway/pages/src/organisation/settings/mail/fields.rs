@@ -161,7 +161,7 @@ fn words(source: &str, number: usize) -> String {
             }
             Piece::Text(_) | Piece::Value(_) => {}
             Piece::Tag(tag) => match (tag.strip_prefix("if "), tag) {
-                (Some(tested), _) => open.push((Some(tested).filter(|_| is_shown), false)),
+                (Some(tested), _) => open.push((is_shown.then_some(tested), false)),
                 (_, "endif") => has_cases |= open.pop().is_none_or(|(tested, _)| tested.is_some()),
                 _ => {
                     has_cases |= tag != "else";

@@ -1,6 +1,5 @@
 use api::identity::v1::*;
 use prost_types::Timestamp;
-use sea_orm::QueryFilter as _;
 use testkit::{TestInfra, race};
 
 use super::*;
