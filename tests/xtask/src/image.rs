@@ -75,11 +75,9 @@ fn write_contents(program: &Path, folder: &Path) -> Result<()> {
     };
     copy(program, "usr/bin/usher")?;
     let mut listed = String::from("usher\n");
-    for library in output(Command::new("ldd").arg(program))?.split_whitespace() {
-        if library.starts_with('/') {
-            copy(Path::new(library), library)?;
-            writeln!(listed, "{library}")?;
-        }
+    for (library, place) in output(Command::new("ldd").arg(program))?.lines().filter_map(library) {
+        copy(Path::new(library), &place)?;
+        writeln!(listed, "{place}")?;
     }
     for (path, text) in FILES {
         fs::create_dir_all(folder.join("etc"))?;
@@ -115,6 +113,19 @@ fn write_contents(program: &Path, folder: &Path) -> Result<()> {
     listed += &crates.join("\n");
     fs::write(folder.join("usr/share/doc/usher/CONTENTS"), listed + "\n")?;
     Ok(())
+}
+
+/// Reads a line of `ldd`. Returns the path of a library on this machine, and its path in the image.
+///
+/// The image has no `ld.so.cache`, so its loader searches only the standard folders, such as `/usr/lib`.
+fn library(line: &str) -> Option<(&str, String)> {
+    match line.split_whitespace().collect::<Vec<_>>()[..] {
+        [name, "=>", path, ..] => {
+            Some((path, Path::new("/usr/lib").join(name).display().to_string()))
+        }
+        [loader, ..] if loader.starts_with('/') => Some((loader, loader.to_owned())),
+        _ => None,
+    }
 }
 
 /// Writes a folder as an archive with one layer (OCI image format, version 1).
@@ -229,4 +240,21 @@ fn output(command: &mut Command) -> Result<String> {
         String::from_utf8_lossy(&output.stderr)
     );
     Ok(String::from_utf8(output.stdout)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_library_goes_where_the_loader_of_the_image_finds_it() {
+        let found = library("\tlibgcc_s.so.1 => /usr/local/lib64/libgcc_s.so.1 (0x7f80)");
+        assert_eq!(
+            found,
+            Some(("/usr/local/lib64/libgcc_s.so.1", "/usr/lib/libgcc_s.so.1".into()))
+        );
+        let loader = "/lib64/ld-linux-x86-64.so.2";
+        assert_eq!(library(&format!("\t{loader} (0x7f80)")), Some((loader, loader.into())));
+        assert_eq!(library("\tlinux-vdso.so.1 (0x7f80)"), None);
+    }
 }
