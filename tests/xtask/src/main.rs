@@ -62,7 +62,7 @@ lines into another terminal, and run tests there without waiting for servers:
   cargo test --workspace --test contract -- --include-ignored
 
 `clients` signs in with OpenID Connect clients, and calls Usher with generated clients. It needs Go,
-Java 17 and Maven. `directories` needs Java 17, Maven and slapd, and downloads Keycloak.
+Java 25 and Maven. `directories` needs Java 25, Maven and slapd, and downloads Keycloak.
 
 `bench --help` lists the measurements, and `faults --help` the faults.
 
