@@ -26,8 +26,6 @@ pub(crate) enum Error {
     Repeated(Vec<u8>),
     #[error("this request_id was already used for a different request; choose a new one")]
     RequestIdReused,
-    #[error("a running process of an older release would mishandle this; finish the upgrade first")]
-    UpgradeInProgress,
     #[error("{}", denied::message(.0))]
     Denied(Denied),
     #[error("the access token lacks a required scope")]

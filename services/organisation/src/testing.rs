@@ -24,9 +24,7 @@ use api::{
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
 use kernel::{Clock, Duration, Strength, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _,
-};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Connection, Served, TestInfra, eventually};
 use tonic::service::Routes;
@@ -170,13 +168,6 @@ impl TestService {
     /// Moves the clock forward.
     pub(crate) fn pass(&self, time: Duration) {
         self.test_infra.clock.advance(time);
-    }
-
-    /// Makes it look as if a process of the last release had run this many seconds ago.
-    pub(crate) async fn see_last_release(&self, age_seconds: u32) {
-        let seen_at = format!("extract(epoch FROM now())::bigint - {age_seconds}");
-        let heartbeat = format!("SELECT setval('heartbeat_0_5', {seen_at})");
-        self.service.database.write().execute_unprepared(&heartbeat).await.unwrap();
     }
 
     pub(crate) fn now(&self) -> Time {

@@ -75,7 +75,6 @@ problem-path-unknown = Prüfen Sie die Adresse im Browser auf Tippfehler.
 problem-internal = Bei uns ist etwas schiefgegangen. Versuchen Sie es später noch einmal.
 problem-overloaded = Im Moment gibt es zu viele Anfragen. Versuchen Sie es in einigen Sekunden noch einmal.
 problem-unavailable = Ein Teil dieser Website antwortet gerade nicht. Versuchen Sie es in einigen Sekunden noch einmal.
-problem-upgrade-in-progress = Das geht nicht, während diese Website aktualisiert wird. Versuchen Sie es später noch einmal.
 problem-deadline-exceeded = Das hat zu lange gedauert. Prüfen Sie, ob es trotzdem geklappt hat, bevor Sie es erneut versuchen.
 problem-form-foreign = Dieses Formular kam von einer anderen Website. Öffnen Sie die Seite hier, und füllen Sie das Formular dort aus.
 problem-body-too-large = Das Formular ist zu groß. Kürzen Sie den Text, und senden Sie es noch einmal.

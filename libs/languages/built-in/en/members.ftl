@@ -75,7 +75,6 @@ problem-path-unknown = Check the address in your browser for typing mistakes.
 problem-internal = Something went wrong on our side. Try again later.
 problem-overloaded = The site is very busy. Try again in a few seconds.
 problem-unavailable = A part of this site is not responding at the moment. Try again in a few seconds.
-problem-upgrade-in-progress = This is not possible while the site is being upgraded. Try again later.
 problem-deadline-exceeded = That took too long. Check whether it worked before you try again.
 problem-form-foreign = This form was sent from another site. Open the page on this site and fill in the form there.
 problem-body-too-large = The form is too large. Shorten the text and send it again.

@@ -75,7 +75,6 @@ problem-path-unknown = Compruebe que la dirección está bien escrita en su nave
 problem-internal = Algo ha fallado por nuestra parte. Inténtelo más tarde.
 problem-overloaded = El sitio está saturado. Vuelva a intentarlo en unos segundos.
 problem-unavailable = Una parte del sitio no responde en este momento. Vuelva a intentarlo en unos segundos.
-problem-upgrade-in-progress = Esto no es posible mientras se actualiza el sitio. Vuelva a intentarlo más tarde.
 problem-deadline-exceeded = La operación ha tardado demasiado. Compruebe si se ha completado antes de volver a intentarlo.
 problem-form-foreign = Este formulario se ha enviado desde otro sitio. Abra la página en este sitio y rellénelo aquí.
 problem-body-too-large = El formulario es demasiado grande. Acorte el texto y envíelo de nuevo.

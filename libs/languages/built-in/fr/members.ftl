@@ -75,7 +75,6 @@ problem-path-unknown = Vérifiez que l’adresse dans votre navigateur ne contie
 problem-internal = Une erreur s’est produite de notre côté. Réessayez plus tard.
 problem-overloaded = Le site est très sollicité. Réessayez dans quelques secondes.
 problem-unavailable = Une partie du site ne répond pas pour le moment. Réessayez dans quelques secondes.
-problem-upgrade-in-progress = Cette opération est impossible pendant la mise à niveau du site. Réessayez plus tard.
 problem-deadline-exceeded = L’opération a pris trop de temps. Vérifiez si elle a abouti avant de réessayer.
 problem-form-foreign = Ce formulaire a été envoyé depuis un autre site. Ouvrez la page sur ce site pour le remplir.
 problem-body-too-large = Le formulaire est trop volumineux. Raccourcissez le texte et renvoyez-le.

@@ -14,7 +14,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["due_at"])
             .answers::<AccessReview>()
             .with_location("/api/access-reviews/{id}")
-            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound]).refuses(&[UpgradeInProgress, TooManyAccessReviews])
+            .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound])
+            .refuses(&[TooManyAccessReviews])
             .forward::<CreateAccessReviewRequest>(),
         Operation::get("/api/organisations/{id}/access-reviews", 200)
             .named("listAccessReviews", "List the access reviews of an organisation")

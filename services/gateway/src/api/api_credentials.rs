@@ -19,7 +19,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<CreateApiCredentialResponse>()
             .refuses(&[PermissionMissing, GrantCeilingExceeded, OrganisationNotFound])
             .refuses(&[ApplicationNotFound, ApiCredentialsDisabled, TooManyApiCredentials])
-            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .forward::<CreateApiCredentialRequest>(),
         Operation::post("/api/organisations/{id}/api-credentials/{credential_id}/secret", 200)
             .named(

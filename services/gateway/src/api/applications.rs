@@ -19,7 +19,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_location("/api/applications/{id}")
             .refuses(&[PermissionMissing, ApiReserved, RegistrationReserved])
             .refuses(&[SubjectSourceReserved, OrganisationNotFound, AddressForbidden])
-            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .forward::<CreateApplicationRequest>(),
         Operation::get("/api/organisations/{id}/applications", 200)
             .named("listApplications", "List the applications that an organisation can use")
@@ -47,7 +47,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[PermissionMissing, ApiReserved, RegistrationReserved])
             .refuses(&[SubjectSourceReserved, ApplicationNotFound, AddressForbidden])
-            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .forward::<UpdateApplicationRequest>(),
         Operation::delete("/api/applications/{id}", 204)
             .named("removeApplication", "Remove an application, and all access to it")
@@ -151,7 +151,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .idempotent()
             .answers::<Booking>()
             .refuses(&[PermissionMissing, OrganisationNotFound, ApplicationNotFound])
-            .refuses(&[UpgradeInProgress])
             .forward::<BookApplicationRequest>(),
         Operation::delete("/api/organisations/{id}/bookings/{application_id}", 204)
             .named("cancelBooking", "Cancel a root's booking of an application")

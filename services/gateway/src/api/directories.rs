@@ -68,7 +68,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<ResolveDirectoryConflictRequest>(&["id"]))
             .required(&["decision"])
             .body_example(json!({"decision": "different_person"}))
-            .refuses(&[ConflictNotFound, ConflictNotResolved, EmailTaken, UpgradeInProgress])
+            .refuses(&[ConflictNotFound, ConflictNotResolved, EmailTaken])
             .forward::<ResolveDirectoryConflictRequest>(),
         Operation::delete("/api/directories/{id}", 204)
             .named("deleteDirectory", "Delete a directory (SSO or LDAP)")
@@ -108,7 +108,6 @@ fn creation(path: &'static str) -> Operation {
         .with_location("/api/directories/{id}")
         .with_etag()
         .refuses(&[ScopeMissing, DirectoryExists, DirectoryDomainTaken, TooManyDirectories])
-        .refuses(&[UpgradeInProgress])
 }
 
 fn changeable() -> Vec<Field> {

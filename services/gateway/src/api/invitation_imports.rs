@@ -21,7 +21,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<InvitationImport>()
             .with_location("/api/invitation-imports/{id}")
             .refuses(&[PermissionMissing, OrganisationNotFound, ImportFileUnusable])
-            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .refuses(&[TooManyImports])
             .forward::<CreateInvitationImportRequest>()
             .with_body_limit(MAX_IMPORT_BODY_BYTES),

@@ -42,7 +42,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable, OwnAttributes])
             .refuses(&[CallbackNotRegistered, ConfirmationRequired, OrganisationNotFound])
             .refuses(&[ApplicationNotFound, InvitationPending, AlreadyMember, AccountExists])
-            .refuses(&[UpgradeInProgress, DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(&[DomainNotAllowed, PasswordAccountsRefused])
             .refuses(&[ApplicationWithoutRedirect, OrganisationArchived, OrganisationSuspended])
             .refuses(&[TooManyInvitations, SecondFactorRequired])
             .handle(create),
@@ -83,7 +83,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, InviteeRequired, GrantCeilingExceeded, OwnAttributes])
             .refuses(&[RoleNotInvitable, CallbackNotRegistered, ConfirmationRequired])
             .refuses(&[InvitationNotFound, ApplicationNotFound, InvitationAccepted])
-            .refuses(&[InvitationRevoked, InvitationExpired, UpgradeInProgress])
+            .refuses(&[InvitationRevoked, InvitationExpired])
             .refuses(&[InvitationDeclined, InviterLostRight, OrganisationArchived])
             .refuses(&[OrganisationSuspended, DomainNotAllowed, ApplicationWithoutRedirect])
             .refuses(&[MembershipSuspended, SecondFactorRequired, DirectoryRequired])
@@ -129,7 +129,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable, OwnAttributes])
             .refuses(&[CallbackNotRegistered, InvitationNotFound, ApplicationNotFound])
             .refuses(&[RoleNotFound, InvitationAccepted, InvitationRevoked, InvitationDeclined])
-            .refuses(&[UpgradeInProgress, InvitationPending, AlreadyMember, AccountExists])
+            .refuses(&[InvitationPending, AlreadyMember, AccountExists])
             .refuses(&[DomainNotAllowed, PasswordAccountsRefused, ApplicationWithoutRedirect])
             .refuses(&[OrganisationArchived, OrganisationSuspended, TooManyInvitations])
             .handle(correct_email),

@@ -13,7 +13,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_location("/api/join-links/{id}")
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
             .refuses(&[OrganisationNotFound, JoinLinkUnrestricted, JoinLinkFieldsRequired])
-            .refuses(&[JoinLinkRoleAdministrative, JoinLinksDisabled, UpgradeInProgress])
+            .refuses(&[JoinLinkRoleAdministrative, JoinLinksDisabled])
             .refuses(&[DomainNotAllowed, ApplicationWithoutRedirect, OrganisationArchived])
             .refuses(&[OrganisationSuspended, TooManyJoinLinks, TooManyInvitations])
             .forward::<CreateJoinLinkRequest>(),

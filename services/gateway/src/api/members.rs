@@ -20,7 +20,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_location("/api/organisations/{organisation_id}/members/{user_id}")
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable, OwnAttributes])
             .refuses(&[OrganisationNotFound, UserNotFound, AlreadyMember, AccountUnusable])
-            .refuses(&[OrganisationArchived, OrganisationSuspended, UpgradeInProgress])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .refuses(&[ApprovalRequired, InvitationRequired, DomainNotAllowed])
             .refuses(&[PasswordAccountsRefused, ServiceAccountBound, TooManyInvitations])
             .forward::<CreateMembershipRequest>(),
@@ -75,7 +75,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable, OwnAttributes])
             .refuses(&[ConfirmationRequired, OwnerProtected, OrganisationNotFound])
             .refuses(&[MembershipNotFound, LastOwner, ApprovalRequired, OrganisationArchived])
-            .refuses(&[OrganisationSuspended, UpgradeInProgress, RoleFromGroup])
+            .refuses(&[OrganisationSuspended, RoleFromGroup])
             .refuses(&[SecondFactorRequired])
             .handle(update),
         Operation::delete("/api/organisations/{id}/members/{user_id}", 204)
@@ -121,7 +121,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable, OwnAttributes])
             .refuses(&[OrganisationNotFound, MembershipNotFound, RoleNotFound, AlreadyMember])
             .refuses(&[AccountUnusable, OrganisationArchived, OrganisationSuspended])
-            .refuses(&[UpgradeInProgress, ApprovalRequired, InvitationRequired, DomainNotAllowed])
+            .refuses(&[ApprovalRequired, InvitationRequired, DomainNotAllowed])
             .refuses(&[PasswordAccountsRefused, LastOwner, RoleFromGroup, TooManyInvitations])
             .forward::<MoveMembershipRequest>(),
         Operation::post("/api/organisations/{id}/members/{user_id}/propose-name", 204)
@@ -140,7 +140,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("requestMemberPhoneUpdate", "Ask a member to update their phone number")
             .idempotent()
             .refuses(&[PermissionMissing, OrganisationNotFound, MembershipNotFound])
-            .refuses(&[OrganisationArchived, OrganisationSuspended, UpgradeInProgress])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .refuses(&[TooManyPhoneRequests])
             .forward::<RequestMemberPhoneUpdateRequest>(),
         Operation::post("/api/organisations/{id}/members/{user_id}/request-factor-reset", 204)
@@ -148,7 +148,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .idempotent()
             .refuses(&[PermissionMissing, PersonRequired, OrganisationNotFound])
             .refuses(&[MembershipNotFound, OrganisationArchived, OrganisationSuspended])
-            .refuses(&[UpgradeInProgress, TooManyResetRequests])
+            .refuses(&[TooManyResetRequests])
             .forward::<RequestMemberFactorResetRequest>(),
         Operation::get("/api/me/memberships", 200)
             .named("listOwnMemberships", "List the caller's own memberships")

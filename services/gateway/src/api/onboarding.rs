@@ -13,7 +13,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["owner", "email"])
             .answers::<OnboardOrganisationResponse>()
             .refuses(&[ScopeMissing, RoleNotInvitable, SignInPolicyLooser, DomainNotAllowed])
-            .refuses(&[PasswordAccountsRefused, UpgradeInProgress, ApplicationWithoutRedirect])
+            .refuses(&[PasswordAccountsRefused, ApplicationWithoutRedirect])
             .refuses(&[TooManyInvitations])
             .forward::<OnboardOrganisationRequest>(),
         Operation::post("/api/organisations/{id}/first-owner", 201)
@@ -24,7 +24,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Invitation>()
             .refuses(&[ScopeMissing, RoleNotInvitable, OrganisationNotFound, RootHasOwner])
             .refuses(&[InvitationPending, OrganisationArchived, OrganisationSuspended])
-            .refuses(&[UpgradeInProgress, DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(&[DomainNotAllowed, PasswordAccountsRefused])
             .refuses(&[ApplicationWithoutRedirect, TooManyInvitations])
             .forward::<ReplaceFirstOwnerRequest>(),
     ]

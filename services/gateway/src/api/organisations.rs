@@ -20,7 +20,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_location("/api/organisations/{id}")
             .refuses(&[PermissionMissing, SignInPolicyLooser, PlatformAttributesReserved])
             .refuses(&[OrganisationNotFound, SecondFactorRequired, DepthExceeded])
-            .refuses(&[ExternalIdExists, UpgradeInProgress, OrganisationArchived])
+            .refuses(&[ExternalIdExists, OrganisationArchived])
             .refuses(&[OrganisationSuspended])
             .forward::<CreateOrganisationRequest>(),
         Operation::get("/api/organisations", 200)
@@ -62,7 +62,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[PermissionMissing, SignInPolicyLooser, ResourceProtected])
             .refuses(&[PlatformAttributesReserved, RolesReserved, SecondFactorRequired])
-            .refuses(&[UpgradeInProgress, OrganisationNotFound, ExternalIdExists])
+            .refuses(&[OrganisationNotFound, ExternalIdExists])
             .refuses(&[DeletionScheduled, OrganisationArchived, OrganisationSuspended])
             .handle(update),
         Operation::post("/api/organisations/{id}/suspend", 200)
@@ -71,7 +71,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<SuspendOrganisationRequest>(&["id"]))
             .answers::<Organisation>()
             .with_etag()
-            .refuses(&[PermissionMissing, OrganisationNotFound, UpgradeInProgress])
+            .refuses(&[PermissionMissing, OrganisationNotFound])
             .forward::<SuspendOrganisationRequest>(),
         Operation::post("/api/organisations/{id}/resume", 200)
             .named("resumeOrganisation", "Resume a suspended root")
@@ -89,7 +89,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<PreviewOrganisationMoveResponse>()
             .refuses(&[PermissionMissing, ResourceProtected, RolesReserved, OrganisationNotFound])
             .refuses(&[MovePointless, DepthExceeded, RoleLeftBehind, LastOwner, ExternalIdExists])
-            .refuses(&[UpgradeInProgress, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended])
             .forward::<PreviewOrganisationMoveRequest>(),
         // The `etag` comes from the preview, so that nobody moves an organisation without having seen the effects.
         Operation::post("/api/organisations/{id}/move", 200)
@@ -102,7 +102,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, ResourceProtected, RolesReserved, OrganisationNotFound])
             .refuses(&[EtagMismatch, MovePointless, DepthExceeded, RoleLeftBehind, LastOwner])
             .refuses(&[ExternalIdExists, OrganisationArchived, OrganisationSuspended])
-            .refuses(&[SecondFactorRequired, UpgradeInProgress])
+            .refuses(&[SecondFactorRequired])
             .forward::<MoveOrganisationRequest>(),
         Operation::get("/api/organisations/{id}/deletion-preview", 200)
             .named("previewRootDeletion", "Preview the deletion of an archived root")
@@ -118,7 +118,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<RootDeletion>()
             .with_location("/api/organisations/{organisation_id}/deletion")
             .refuses(&[ScopeMissing, OrganisationNotFound, ArchivedRootRequired])
-            .refuses(&[DeletionScheduled, EtagMismatch, UpgradeInProgress])
+            .refuses(&[DeletionScheduled, EtagMismatch])
             .forward::<CreateRootDeletionRequest>(),
         Operation::get("/api/organisations/{id}/deletion", 200)
             .named("getRootDeletion", "Read the progress of a root's deletion")

@@ -45,7 +45,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Role>()
             .with_etag()
             .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotFound])
-            .refuses(&[RoleBuiltIn, LastOwner, UpgradeInProgress, OrganisationArchived])
+            .refuses(&[RoleBuiltIn, LastOwner, OrganisationArchived])
             .refuses(&[OrganisationSuspended])
             .forward::<UpdateRoleRequest>(),
         Operation::delete("/api/roles/{id}", 204)
@@ -70,7 +70,7 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .with_etag()
         .with_location("/api/roles/{id}")
         .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, OrganisationNotFound])
-        .refuses(&[ApplicationNotFound, RoleExists, UpgradeInProgress, OrganisationArchived])
+        .refuses(&[ApplicationNotFound, RoleExists, OrganisationArchived])
         .refuses(&[OrganisationSuspended])
         .forward::<CreateRoleRequest>()
 }

@@ -29,7 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(organisation_id())
             .required(&["name"])
             .answers::<CreateServiceAccountResponse>()
-            .refuses(&[ServiceAccountExists, UpgradeInProgress])
+            .refuses(&[ServiceAccountExists])
             .forward::<CreateServiceAccountRequest>(),
         Operation::get("/api/service-accounts/{id}", 200)
             .named("getServiceAccount", "Read a service account")
@@ -75,7 +75,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             }))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn, UpgradeInProgress])
+            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn])
             .forward::<SetServiceAccountWorkloadRequest>(),
         Operation::post("/api/service-accounts/token", 200)
             .named("issueServiceToken", "Get an access token for a service account")

@@ -40,7 +40,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_location("/api/social-providers/{id}")
             .with_etag()
             .refuses(&[ScopeMissing, SocialProviderExists, TooManySocialProviders])
-            .refuses(&[UpgradeInProgress])
             .forward::<CreateSocialProviderRequest>(),
         Operation::get("/api/social-providers/{id}", 200)
             .named("getSocialProvider", "Read a social provider")
@@ -56,17 +55,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"client_secret": "SECRET"}))
             .answers::<SocialProvider>()
             .with_etag()
-            .refuses(&[ScopeMissing, SocialProviderNotFound, UpgradeInProgress])
+            .refuses(&[ScopeMissing, SocialProviderNotFound])
             .forward::<UpdateSocialProviderRequest>(),
         Operation::post("/api/social-providers/{id}/activate", 200)
             .named("activateSocialProvider", "Activate a social provider after a trial sign-in")
             .answers::<SocialProvider>()
             .with_etag()
-            .refuses(&[ScopeMissing, SocialProviderNotFound, TrialRequired, UpgradeInProgress])
+            .refuses(&[ScopeMissing, SocialProviderNotFound, TrialRequired])
             .forward::<ActivateSocialProviderRequest>(),
         Operation::delete("/api/social-providers/{id}", 204)
             .named("deleteSocialProvider", "Delete a social provider with its linked identities")
-            .refuses(&[ScopeMissing, UpgradeInProgress])
+            .refuses(&[ScopeMissing])
             .forward::<DeleteSocialProviderRequest>(),
         Operation::get("/api/social-providers/{id}/findings", 200)
             .named("checkSocialProvider", "Test the connection to a social provider")

@@ -1,7 +1,6 @@
 //! The console of a suspended root.
 
 use api::organisation::v1::*;
-use tonic::Code;
 
 use super::{
     double::Double,
@@ -24,14 +23,6 @@ async fn only_the_platform_is_offered_to_suspend_and_resume() {
     assert_eq!(double.last_request::<SuspendOrganisationRequest>().message, "Pay");
     submit("action=suspend&message=Late&was_suspended=true").await.says("has been resumed");
     assert!(double.last_request::<SuspendOrganisationRequest>().message_only);
-
-    let code = Code::FailedPrecondition;
-    let gate =
-        service::refusal("organisation.usher", code, "UPGRADE_IN_PROGRESS", "No.", &[], None);
-    double.refuse("suspend_organisation", gate);
-    let page = submit("action=suspend&message=Pay").await;
-    page.is_page(StatusCode::CONFLICT);
-    page.says("while the site is being upgraded");
 
     double.suspend("<b>Invoice 7");
     open().await.says("value=\"resume\"");

@@ -13,7 +13,6 @@ use super::{
     require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
-        require_known_grants,
     },
 };
 use crate::{
@@ -163,7 +162,6 @@ async fn begin<'a>(
     rights.require(Permission::ApplicationsManage)?;
     require_api(service, call, &change, "", row.scopes.as_ref()).await?;
     require_subject_source(service, call, &change, "", row).await?;
-    require_known_grants(&change, row, None).await?;
     require_feed_access(&change, call, organisation, "", row).await?;
     settle_registration(service, call, &change, row, None, "registration").await?;
     let mut fields = Fields::default();

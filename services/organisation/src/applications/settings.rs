@@ -1,7 +1,6 @@
 //! Reads the settings of an application, for the request that creates it and for the one that changes it.
 
 use api::organisation::v1::{Application, ApplicationRegistration};
-use db::migration::{Feature, is_blocked};
 use kernel::{Attributes, DisplayName, Fields, Malformed, Mask, Uuid, parse_id, parse_key};
 use sea_orm::ActiveValue::Set;
 use service::HttpClient;
@@ -202,24 +201,6 @@ pub(super) fn check_limited(
         let expected = Malformed("false, because an application cannot be both limited and open");
         fields.reject(format!("{prefix}{field}"), expected);
     }
-}
-
-/// Refuses to turn on a grant while a release runs that does not know it.
-pub(super) async fn require_known_grants(
-    connection: &db::Connection,
-    row: &ActiveModel,
-    stored: Option<&Model>,
-) -> Result<(), Error> {
-    let adds_device_grant = row.has_device_grant.try_as_ref() == Some(&true)
-        && stored.is_none_or(|stored| !stored.has_device_grant);
-    let adds_access_from_api = row.has_access_from_api.try_as_ref() == Some(&true)
-        && stored.is_none_or(|stored| !stored.has_access_from_api);
-    if (adds_device_grant || adds_access_from_api)
-        && is_blocked(connection, Feature::ClientGrants).await?
-    {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 /// Notes the URLs that only a public client may have: those whose scheme is not the name of a domain.

@@ -11,7 +11,6 @@ use super::{
     require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
-        require_known_grants,
     },
 };
 use crate::{
@@ -115,7 +114,6 @@ pub(crate) async fn update(
         let field = "application.registration";
         settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
     }
-    require_known_grants(&change, &settings.row, Some(&found)).await?;
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
     let update =
         Update::new(application::Entity, Column::Id.eq(id), change.now).set_all(settings.row);

@@ -28,7 +28,6 @@ impl Error {
             Self::NotPending(State::Declined) => InvitationDeclined,
             Self::NotPending(State::Expired) => InvitationExpired,
             Self::RequestIdReused => RequestIdReused,
-            Self::UpgradeInProgress => UpgradeInProgress,
             Self::ScopeMissing(..) | Self::ScopeOrPermissionMissing(..) => ScopeMissing,
             Self::CursorExpired => CursorExpired,
             Self::TooManyStreams { .. } => TooManyStreams,

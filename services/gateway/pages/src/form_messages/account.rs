@@ -151,10 +151,7 @@ pub(crate) const SOCIAL_PROVIDER: &[Row] = &[
 ];
 
 /// Deciding the conflict of a directory.
-pub(crate) const CONFLICT: &[Row] = &[
-    (Reason(EmailTaken), "effects", "conflicts.taken"),
-    (Reason(UpgradeInProgress), "effects", "problem-upgrade-in-progress"),
-];
+pub(crate) const CONFLICT: &[Row] = &[(Reason(EmailTaken), "effects", "conflicts.taken")];
 
 /// Creating, changing or deleting a group mapping.
 pub(crate) const MAPPING: &[Row] = &[

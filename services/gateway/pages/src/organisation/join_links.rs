@@ -152,7 +152,6 @@ fn obstacle(link: &JoinLink) -> String {
         Reason::JoinLinksDisabled => "join-link-obstacle.disabled",
         Reason::InviterLostRight => "join-link-obstacle.creator",
         Reason::OrganisationSuspended => "problem-organisation-suspended",
-        Reason::UpgradeInProgress => "problem-upgrade-in-progress",
         _ => "join-link-obstacle",
     })
 }

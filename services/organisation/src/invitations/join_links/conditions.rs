@@ -2,10 +2,7 @@
 
 use std::slice::from_ref;
 
-use db::{
-    DbErr,
-    migration::{Feature, is_blocked},
-};
+use db::DbErr;
 use kernel::{Time, Uuid};
 use sea_orm::EntityTrait as _;
 
@@ -33,7 +30,6 @@ use crate::{
 pub(super) struct Conditions {
     pub policy: InvitationPolicy,
     is_turned_off: bool,
-    is_upgrading: bool,
 }
 
 /// A link, with all that can change about it.
@@ -60,7 +56,6 @@ impl Conditions {
         Ok(Self {
             policy: organisation::invitation_policy(connection, organisation).await?,
             is_turned_off: !service.allows_join_links,
-            is_upgrading: is_blocked(connection, Feature::JoinLinks).await?,
         })
     }
 
@@ -84,9 +79,6 @@ impl Conditions {
     ) -> Result<(), Error> {
         if self.is_turned_off {
             return Err(Error::JoinLinksDisabled);
-        }
-        if self.is_upgrading {
-            return Err(Error::UpgradeInProgress);
         }
         if self.policy.required_fields().any(|field| field != "role") {
             return Err(Error::JoinLinkFieldsRequired);

@@ -201,18 +201,3 @@ async fn a_default_ends_with_a_move_and_pauses_without_a_booking(test_infra: Tes
         theirs
     );
 }
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_default_application_waits_for_the_upgrade() {
-    let Scene { fixture, owner, root, school, assets } =
-        Scene::set(TestInfra::postgres().await).await;
-    let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
-    let created = owner.applications().create_application(request).await.unwrap();
-    let other = created.into_inner().application.unwrap().id;
-    fixture.see_last_release(0).await;
-    assert_eq!(reason(set_default(&owner, &school, &other).await), "UPGRADE_IN_PROGRESS");
-    assert_eq!(reason(set_default(&owner, &root, &assets).await), "OK");
-    fixture.see_last_release(120).await;
-    assert_eq!(reason(set_default(&owner, &school, &other).await), "OK");
-}

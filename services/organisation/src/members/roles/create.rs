@@ -75,7 +75,6 @@ pub(crate) async fn create(
 
     let change = service.begin(call).await?;
     let (_, organisation, _) = authorise(service, call, &change, owner).await?;
-    definition::require_known_spelling(&change, &created, "").await?;
     // The root cannot become a sub-organisation before the role is committed.
     organisation::lock_trees_shared(&change, &[organisation]).await?;
     let (rights, organisation, owner_id) = authorise(service, call, &change, owner).await?;

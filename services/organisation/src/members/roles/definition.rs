@@ -1,11 +1,9 @@
 use api::organisation::v1::Role;
-use db::migration::{Feature, is_blocked};
-use kernel::{Fields, Malformed, Mask, is_plain_permission};
+use kernel::{Fields, Malformed, Mask};
 
 use crate::{
     domain::{application_permission, permission::Permissions},
     entity::role,
-    error::Error,
 };
 
 /// Reads what a role allows and who can grant it, for the request that creates it and the one that changes it.
@@ -44,22 +42,6 @@ pub(crate) fn read(
             fields.reject(format!("{prefix}applies_below"), ONLY_OF_APPLICATION);
         }
     }
-}
-
-/// Refuses a new permission whose spelling a running release does not know. `before` are the stored ones.
-pub(crate) async fn require_known_spelling(
-    connection: &db::Connection,
-    role: &role::Model,
-    before: &str,
-) -> Result<(), Error> {
-    let is_new = |key: &&str| before.split(' ').all(|stored| stored != *key);
-    let mut added = role.application_permissions.split_whitespace().filter(is_new);
-    if !added.all(is_plain_permission)
-        && is_blocked(connection, Feature::PermissionSpellings).await?
-    {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 /// The error for `given_below` or `applies_below` of another role.

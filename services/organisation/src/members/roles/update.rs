@@ -64,8 +64,6 @@ pub(crate) async fn update(
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    definition::require_known_spelling(&change, &requested, &found.role.application_permissions)
-        .await?;
     found.rights.require_to_define(
         Some(&found.role.role()),
         &requested.role(),

@@ -1,5 +1,4 @@
 use api::organisation::v1 as proto;
-use db::migration::{Feature, is_blocked};
 use kernel::{Duration, Fields, Malformed, Uuid, parse_id};
 use sea_orm::DbErr;
 
@@ -141,9 +140,6 @@ pub(crate) async fn require_default_application(
     if application::find_usable(connection, application, organisation).await?.is_none() {
         let expected = Malformed("an application that the organisation can use");
         return Err(Fields::rejected(format!("{path}.default_application_id"), expected).into());
-    }
-    if is_blocked(connection, Feature::DefaultApplication).await? {
-        return Err(Error::UpgradeInProgress);
     }
     Ok(())
 }

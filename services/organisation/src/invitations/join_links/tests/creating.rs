@@ -146,15 +146,3 @@ async fn the_platform_can_turn_links_off() {
     assert_eq!(reason(resent), "JOIN_LINKS_DISABLED");
     assert_eq!(revoke(&scene.teacher, &link, false).await.unwrap().state(), JoinLinkState::Revoked);
 }
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn links_wait_for_the_upgrade() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let link = scene.link().await;
-    scene.fixture.see_last_release(0).await;
-    assert_eq!(reason(create(&scene.teacher, scene.request()).await), "UPGRADE_IN_PROGRESS");
-    assert_eq!(scene.enter(&link, "ada@school.example").await, "JOIN_LINK_PAUSED");
-    scene.fixture.see_last_release(120).await;
-    scene.invited(&link, "ada@school.example").await;
-}
