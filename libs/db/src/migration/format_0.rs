@@ -1,7 +1,7 @@
 //! The conversion of format 0, from before the first release. Its tables were made in another way, so they are not
 //! altered: they are moved away, and their rows are copied into new tables.
 //!
-//! `docs/operate/earlier-upgrades.md` says how to put the old tables back.
+//! `CHANGELOG.md` says how to put the old tables back.
 
 use sea_orm::{ConnectionTrait, DbErr, Statement};
 

@@ -8,7 +8,7 @@ use super::{files, read, root};
 /// Returns the files of the repository that have one of these endings, without the email templates.
 fn files_ending(endings: &[&str]) -> Vec<String> {
     let all = ["docs", "deploy", "libs", "proto", "services", "tests"].into_iter().flat_map(files);
-    all.chain(["README.md".to_owned()])
+    all.chain(["README.md", "CHANGELOG.md"].map(String::from))
         .filter(|path| endings.iter().any(|ending| path.ends_with(ending)))
         .filter(|path| !path.starts_with("libs/languages/built-in"))
         .collect()
