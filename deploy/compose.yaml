@@ -4,7 +4,7 @@
 name: usher
 
 x-usher: &usher
-  image: ${USHER_IMAGE:-usher:0.6.0}
+  image: ${USHER_IMAGE:-usher:0.7.0}
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

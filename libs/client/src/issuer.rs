@@ -8,7 +8,7 @@ use api::identity::v1::{
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use reqwest::{ClientBuilder, RequestBuilder, redirect::Policy};
 use serde::{Deserialize, de::DeserializeOwned};
-use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto::ring};
+use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto::aws_lc_rs};
 use tonic::{Code, Status};
 
 use crate::{Access, connection::BACKGROUND_CALL_TIMEOUT};
@@ -71,8 +71,8 @@ impl Issuer {
             // Without TLS, a proxy could read the secret and replace the keys.
             builder = builder.no_proxy();
         }
-        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-        let tls = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        // The program that uses this crate may have a second provider, and then no default one.
+        let tls = ClientConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()?
             .with_root_certificates(roots)
             .with_no_client_auth();

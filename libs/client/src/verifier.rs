@@ -1,6 +1,6 @@
 //! Verification of the JWT access tokens for an application's API (RFC 9068).
 //!
-//! It uses ring directly. `jsonwebtoken` has one cryptography provider for a whole process, which a library must not set.
+//! It uses aws-lc-rs directly. `jsonwebtoken` has one cryptography provider for a whole process, which a library must not set.
 
 mod claims;
 
@@ -13,11 +13,11 @@ use api::identity::v1::{
     IdTokenKey, IntrospectTokenRequest, IntrospectTokenResponse, ListIdTokenKeysRequest,
     open_id_service_client::OpenIdServiceClient,
 };
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use chrono::TimeDelta;
-use ring::signature::{
+use aws_lc_rs::signature::{
     ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
 };
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use chrono::TimeDelta;
 use serde::{Deserialize, de::DeserializeOwned};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use tonic::Status;

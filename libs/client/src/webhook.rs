@@ -3,9 +3,9 @@
 mod body;
 
 use anyhow::Context as _;
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use http::{HeaderMap, StatusCode};
-use ring::hmac;
 
 pub use self::body::{AccessChange, InvitationOutcome, Webhook, WebhookEvent};
 use crate::Time;

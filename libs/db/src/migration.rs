@@ -67,6 +67,13 @@ const SHARED_STEPS: &[Step] = &[
         postgres: include_str!("migration/format_6_postgres.sql"),
         sqlite: "",
     },
+    Step {
+        format: 7,
+        oldest_reader: 6,
+        sql: "",
+        postgres: include_str!("migration/format_7_postgres.sql"),
+        sqlite: "",
+    },
 ];
 
 /// The tables of one service.

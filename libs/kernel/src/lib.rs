@@ -95,24 +95,22 @@ pub fn first_id(at: Time) -> Uuid {
 /// A random identifier (UUIDv4), which reveals nothing, not even its creation time. `None` if the machine has
 /// no random bytes.
 pub fn random_id() -> Option<Uuid> {
-    use ring::rand::SecureRandom as _;
     let mut bytes = [0; 16];
-    ring::rand::SystemRandom::new().fill(&mut bytes).ok()?;
+    aws_lc_rs::rand::fill(&mut bytes).ok()?;
     Some(uuid::Builder::from_random_bytes(bytes).into_uuid())
 }
 
 /// A random secret: 256 bits as 43 URL-safe characters. `None` if the machine has no random bytes.
 pub fn random_secret() -> Option<String> {
     use base64::Engine as _;
-    use ring::rand::SecureRandom as _;
     let mut bytes = [0; 32];
-    ring::rand::SystemRandom::new().fill(&mut bytes).ok()?;
+    aws_lc_rs::rand::fill(&mut bytes).ok()?;
     Some(base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(bytes))
 }
 
 /// The SHA-256 hash of some bytes (FIPS 180-4).
 pub fn sha256(bytes: &[u8]) -> [u8; 32] {
-    let digest = ring::digest::digest(&ring::digest::SHA256, bytes);
+    let digest = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, bytes);
     let mut hash = [0; 32];
     hash.copy_from_slice(digest.as_ref());
     hash

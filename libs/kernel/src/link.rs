@@ -1,7 +1,7 @@
 //! Sealed (HMAC-signed) tokens for links, and key derivation with rotation.
 
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use ring::hmac;
 use uuid::Uuid;
 
 /// A key that seals tokens.

@@ -28,7 +28,7 @@ impl Language {
         values.set("hour12", hour12);
         values.set("period", if is_afternoon { "pm" } else { "am" });
         values.set("minute", format!("{:02}", local.minute()));
-        values.set("zone", local.format("%Z").to_string());
+        values.set("zone", zone.abbreviation(time));
         self.message("format-time", &values).unwrap_or_default()
     }
 
@@ -42,5 +42,5 @@ impl Language {
 
 /// Writes a date and time for readers of any language: `2026-05-28 16:12 UTC`.
 pub fn iso_date_and_time(time: &Time, zone: TimeZone) -> String {
-    zone.local(time).format("%Y-%m-%d %H:%M %Z").to_string()
+    format!("{} {}", zone.local(time).format("%Y-%m-%d %H:%M"), zone.abbreviation(time))
 }

@@ -5,13 +5,13 @@
 
 use std::{fmt, sync::Arc};
 
-use base64::{Engine as _, engine::general_purpose::STANDARD as BASE64};
-use kernel::{MailDomain, Malformed, Time};
-use ring::{
+use aws_lc_rs::{
     digest::{SHA256, digest},
     rand::SystemRandom,
     signature::{Ed25519KeyPair, RSA_PKCS1_SHA256, RsaKeyPair},
 };
+use base64::{Engine as _, engine::general_purpose::STANDARD as BASE64};
+use kernel::{MailDomain, Malformed, Time};
 
 /// The headers that are signed. A missing header is signed as missing, so that nobody can add it. `from` is
 /// listed twice, so that nobody can add a second author.
@@ -47,7 +47,7 @@ enum Key {
 }
 
 impl DkimKey {
-    /// Reads a private key in PEM: RSA with 2048 to 4096 bits (PKCS#8 or PKCS#1), or Ed25519 (PKCS#8).
+    /// Reads a private key in PEM: RSA with 2048 to 8192 bits (PKCS#8 or PKCS#1), or Ed25519 (PKCS#8).
     pub fn parse(pem: &str) -> Result<Self, Malformed> {
         const EXPECTED: Malformed = Malformed("an RSA or Ed25519 private key in PEM");
         let (_, rest) = pem.split_once("-----BEGIN ").ok_or(EXPECTED)?;
@@ -63,7 +63,7 @@ impl DkimKey {
         if let Ok(rsa) = rsa {
             return Ok(Self(Key::Rsa(Box::new(rsa))));
         }
-        let ed25519 = Ed25519KeyPair::from_pkcs8_maybe_unchecked(&der).map_err(|_| EXPECTED)?;
+        let ed25519 = Ed25519KeyPair::from_pkcs8(&der).map_err(|_| EXPECTED)?;
         Ok(Self(Key::Ed25519(Box::new(ed25519))))
     }
 }
@@ -143,7 +143,7 @@ impl DkimKey {
     fn sign(&self, text: &[u8]) -> Option<Vec<u8>> {
         match &self.0 {
             Key::Rsa(key) => {
-                let mut signature = vec![0; key.public().modulus_len()];
+                let mut signature = vec![0; key.public_modulus_len()];
                 key.sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), text, &mut signature).ok()?;
                 Some(signature)
             }

@@ -4,9 +4,9 @@
 
 use std::fmt;
 
+use aws_lc_rs::digest::{SHA256, digest};
 use kernel::{EmailAddress, Malformed, Uuid};
 use lettre::Address;
-use ring::digest::{SHA256, digest};
 
 /// The hexadecimal digits of a tag: 32 for the delivery, and 16 for the secret.
 const LENGTH: usize = 48;

@@ -5,7 +5,6 @@ use std::sync::{Arc, LazyLock};
 use anyhow::anyhow;
 use tokio_rustls::rustls::{
     ClientConfig, RootCertStore, ServerConfig,
-    crypto::ring,
     pki_types::{PrivateKeyDer, pem::PemObject as _},
     server::WebPkiClientVerifier,
 };
@@ -35,11 +34,7 @@ pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
 }
 
 fn client_trusting(authorities: RootCertStore) -> Arc<ClientConfig> {
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-    let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-        .with_safe_default_protocol_versions()
-        .unwrap_or_else(|error| unreachable!("ring supports the default TLS versions: {error}"));
-    Arc::new(config.with_root_certificates(authorities).with_no_client_auth())
+    Arc::new(ClientConfig::builder().with_root_certificates(authorities).with_no_client_auth())
 }
 
 /// Returns the configuration of a gRPC server, or `None` if it has no certificate.
@@ -56,14 +51,11 @@ pub(crate) fn server(settings: &Settings) -> anyhow::Result<Option<FromFiles<Ser
 }
 
 fn server_config(pem: &Pem) -> anyhow::Result<ServerConfig> {
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-    let provider = Arc::new(ring::default_provider());
-    let builder = ServerConfig::builder_with_provider(provider.clone())
-        .with_safe_default_protocol_versions()?;
+    let builder = ServerConfig::builder();
     let builder = match &pem.authorities {
         Some(authorities) => {
             let roots = Arc::new(roots(authorities)?);
-            let verifier = WebPkiClientVerifier::builder_with_provider(roots, provider).build()?;
+            let verifier = WebPkiClientVerifier::builder(roots).build()?;
             builder.with_client_cert_verifier(verifier)
         }
         None => builder.with_no_client_auth(),

@@ -1,9 +1,9 @@
-use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
-use kernel::sha256;
-use ring::{
+use aws_lc_rs::{
     rand::SystemRandom,
     signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair},
 };
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::sha256;
 use serde_json::{Value, json};
 
 /// The flags of the authenticator data (WebAuthn, 6.1).
@@ -37,7 +37,7 @@ impl Authenticator {
     /// Creates an authenticator with the private key of an earlier one.
     pub fn with_key(origin: &str, private_key: Vec<u8>) -> Self {
         let algorithm = &ECDSA_P256_SHA256_ASN1_SIGNING;
-        let key = EcdsaKeyPair::from_pkcs8(algorithm, &private_key, &SystemRandom::new()).unwrap();
+        let key = EcdsaKeyPair::from_pkcs8(algorithm, &private_key).unwrap();
         Self {
             key,
             private_key,

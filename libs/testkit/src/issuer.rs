@@ -5,6 +5,10 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
+use aws_lc_rs::{
+    rand::SystemRandom,
+    signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _},
+};
 use axum::{
     Form, Json, Router,
     extract::{Query, State},
@@ -17,10 +21,6 @@ use base64::{
     engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD},
 };
 use kernel::{Clock, sha256};
-use ring::{
-    rand::SystemRandom,
-    signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _},
-};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use url::Url;
@@ -257,8 +257,11 @@ impl Issuer {
             Signature::Genuine => sign(&state.key),
             Signature::OtherKey => sign(&new_key()),
             Signature::None => Vec::new(),
-            Signature::ClientSecret => ring::hmac::sign(
-                &ring::hmac::Key::new(ring::hmac::HMAC_SHA256, Self::CLIENT_SECRET.as_bytes()),
+            Signature::ClientSecret => aws_lc_rs::hmac::sign(
+                &aws_lc_rs::hmac::Key::new(
+                    aws_lc_rs::hmac::HMAC_SHA256,
+                    Self::CLIENT_SECRET.as_bytes(),
+                ),
                 signed.as_bytes(),
             )
             .as_ref()
@@ -280,11 +283,7 @@ fn merge(mut usual: Value, chosen: &Value) -> Value {
 }
 
 pub(crate) fn new_key() -> EcdsaKeyPair {
-    let random = SystemRandom::new();
-    let key =
-        EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).expect("a key");
-    EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, key.as_ref(), &random)
-        .expect("a key")
+    EcdsaKeyPair::generate(&ECDSA_P256_SHA256_FIXED_SIGNING).expect("a key")
 }
 
 async fn describe(State(issuer): State<Issuer>) -> Response {

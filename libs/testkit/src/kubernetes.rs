@@ -4,6 +4,11 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
+use aws_lc_rs::{
+    rand::SystemRandom,
+    rsa::PublicKeyComponents,
+    signature::{EcdsaKeyPair, KeyPair as _, RSA_PKCS1_SHA256, RsaKeyPair},
+};
 use axum::{
     Router,
     extract::State,
@@ -13,18 +18,13 @@ use axum::{
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::Clock;
-use ring::{
-    rand::SystemRandom,
-    rsa::PublicKeyComponents,
-    signature::{EcdsaKeyPair, KeyPair as _, RSA_PKCS1_SHA256, RsaKeyPair},
-};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::{
     TlsAcceptor,
     rustls::{
-        ServerConfig, crypto,
+        ServerConfig,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     },
     server::TlsStream,
@@ -77,13 +77,8 @@ impl Kubernetes {
         this.renew_bearer();
         let chain = CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).expect("PEM");
         let key = PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).expect("PEM");
-        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
         let config =
-            ServerConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()))
-                .with_safe_default_protocol_versions()
-                .expect("TLS versions")
-                .with_no_client_auth()
-                .with_single_cert(vec![chain], key);
+            ServerConfig::builder().with_no_client_auth().with_single_cert(vec![chain], key);
         let private = TlsListener(private, Arc::new(config.expect("a certificate")).into());
         let routes: Router = Router::new().fallback(answer).with_state((this.clone(), true));
         tokio::spawn(async move { axum::serve(private, routes).await });
@@ -111,7 +106,7 @@ impl Kubernetes {
             Some(key) => key.sign(&random, signed.as_bytes()).map(|it| it.as_ref().to_vec()),
             None => {
                 let key = &self.first_key;
-                let mut bytes = vec![0; key.public().modulus_len()];
+                let mut bytes = vec![0; key.public_modulus_len()];
                 key.sign(&RSA_PKCS1_SHA256, &random, signed.as_bytes(), &mut bytes).map(|()| bytes)
             }
         };
@@ -146,7 +141,7 @@ impl Kubernetes {
             let (x, y) = key.public_key().as_ref()[1..].split_at(32);
             return json!({"use": "sig", "kty": "EC", "kid": text(x), "crv": "P-256", "alg": "ES256", "x": text(x), "y": text(y)});
         }
-        let key = PublicKeyComponents::<Vec<u8>>::from(self.first_key.public());
+        let key = PublicKeyComponents::<Vec<u8>>::from(self.first_key.public_key());
         json!({"use": "sig", "kty": "RSA", "kid": "first", "alg": "RS256", "n": text(&key.n), "e": text(&key.e)})
     }
 

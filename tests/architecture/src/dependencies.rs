@@ -69,19 +69,6 @@ pub fn on_languages(members: &[Member]) -> Vec<String> {
     })
 }
 
-/// Returns cryptography packages other than *ring* in the text of `Cargo.lock`.
-///
-/// Rule: only *ring* provides cryptography for TLS.
-#[must_use]
-pub fn on_cryptography(lock: &str) -> Vec<String> {
-    const OTHERS: [&str; 5] = ["aws-lc-rs", "aws-lc-sys", "native-tls", "openssl", "openssl-sys"];
-    lock.lines()
-        .filter_map(|line| line.strip_prefix("name = \"")?.strip_suffix('"'))
-        .filter(|name| OTHERS.contains(name))
-        .map(|name| format!("Cargo.lock has `{name}`; `cargo tree --invert {name}` shows why"))
-        .collect()
-}
-
 fn violations(members: &[Member], violates: impl Fn(&Member, &str) -> bool) -> Vec<String> {
     let mut violations = Vec::new();
     for member in members {
@@ -172,14 +159,5 @@ mod tests {
     fn languages_below_a_library_are_found() {
         let members = ["services/gateway/web", "libs/db"].map(|it| member(it, &["languages"]));
         assert_eq!(on_languages(&members), ["libs/db/Cargo.toml: `db` depends on `languages`"]);
-    }
-
-    #[test]
-    fn another_provider_of_cryptography_is_found() {
-        let lock = "[[package]]\nname = \"openssl-probe\"\n[[package]]\nname = \"aws-lc-rs\"\n";
-        assert_eq!(
-            on_cryptography(lock),
-            ["Cargo.lock has `aws-lc-rs`; `cargo tree --invert aws-lc-rs` shows why"]
-        );
     }
 }

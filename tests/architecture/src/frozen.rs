@@ -3,10 +3,10 @@
 
 use std::{fmt::Write as _, fs, path::Path};
 
-use ring::digest::{SHA256, digest};
+use aws_lc_rs::digest::{SHA256, digest};
 
 /// The files with released SQL, and their SHA-256 hashes. Add the steps of a release when it is made.
-const FROZEN: [(&str, &str); 27] = [
+const FROZEN: [(&str, &str); 34] = [
     (
         "libs/db/src/migration/shared.sql",
         "1b26bf33c5c16428bab18e0b701cd58389c81393f1f1649862bf59a4e4925dde",
@@ -114,6 +114,34 @@ const FROZEN: [(&str, &str); 27] = [
     (
         "services/organisation/src/migration/format_5_sqlite.sql",
         "6bbf8d841c323bec7642a757ee338607e2782c277801f6991a567063760d19ab",
+    ),
+    (
+        "libs/db/src/migration/format_6.sql",
+        "193dc66d74e179c453f7c9018b4b8e8b6ef5f0cd7148f7464e5f3cc3b501c125",
+    ),
+    (
+        "libs/db/src/migration/format_6_postgres.sql",
+        "59dfdc3e613e49a1f5ddae73ed8e37af854272bcbfa3b7764d6c5d09d9dccf6d",
+    ),
+    (
+        "services/identity/src/migration/format_6.sql",
+        "0eb8937693a72b76dc554e0e8f7883b2be7f5e7cb2e548f420a63344e0cc4dcc",
+    ),
+    (
+        "services/identity/src/migration/format_6_postgres.sql",
+        "f84ff1e0dd053f62f02c07c6b922f6b94f39a4bff1f9aaf4a1b077a1874274ca",
+    ),
+    (
+        "services/identity/src/migration/format_6_sqlite.sql",
+        "6d9553629648e3e3d923f6f596870e02a30f1f7c9920522880ea52685216ac1f",
+    ),
+    (
+        "services/notification/src/migration/format_6.sql",
+        "94b975977e9833554885e64bcbd14393343c1ddb50468c07fbc7176f814d81fc",
+    ),
+    (
+        "services/organisation/src/migration/format_6.sql",
+        "58b56932d2a7c0fdca95604949f653be4722f0e801ef7e800a7f665bfdc4fac8",
     ),
 ];
 

@@ -32,8 +32,6 @@ pub struct Workspace {
     pub members: Vec<Member>,
     /// All Rust files of the members.
     pub sources: Vec<Source>,
-    /// The text of `Cargo.lock`.
-    pub lock: String,
 }
 
 impl Workspace {
@@ -59,8 +57,7 @@ impl Workspace {
         for member in members.iter().filter(|member| !is_inner(member)) {
             read_sources(root, &root.join(&member.folder), &mut sources);
         }
-        let lock = fs::read_to_string(root.join("Cargo.lock")).expect("Cargo.lock can be read");
-        Self { root: root.to_owned(), members, sources, lock }
+        Self { root: root.to_owned(), members, sources }
     }
 }
 

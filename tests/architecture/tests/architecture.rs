@@ -24,7 +24,6 @@ fn the_workspace_follows_every_rule() {
         the_client_needs_no_database_broker_or_cache,
         only_db_knows_the_database_engine,
         only_service_sets_up_telemetry,
-        ring_is_the_only_provider_of_cryptography_for_tls,
         slices_never_call_slices,
         each_table_of_the_feed_has_one_writer,
         each_table_with_roles_is_live_waiting_or_history,
@@ -51,7 +50,7 @@ fn assert_rule(rule: &str, violations: &[String]) {
 
 /// Without any files, every check would succeed.
 fn the_workspace_is_read() {
-    let Workspace { members, sources, lock, .. } = &*WORKSPACE;
+    let Workspace { members, sources, .. } = &*WORKSPACE;
     let of = |name: &str| -> Option<&Member> { members.iter().find(|member| member.name == name) };
     assert_eq!(
         of("organisation").map(|member| member.folder.as_str()),
@@ -66,7 +65,6 @@ fn the_workspace_is_read() {
     ] {
         assert_eq!(sources.iter().filter(|source| source.path == path).count(), 1, "{path}");
     }
-    assert!(lock.contains("\nname = \"ring\"\n"));
 }
 
 fn only_usher_depends_on_services() {
@@ -112,13 +110,6 @@ fn only_service_sets_up_telemetry() {
     assert_rule(
         "Only `libs/service` may set up OpenTelemetry and subscribers. Other packages use `tracing`.",
         &dependencies::on_telemetry(&WORKSPACE.members),
-    );
-}
-
-fn ring_is_the_only_provider_of_cryptography_for_tls() {
-    assert_rule(
-        "TLS uses only rustls with *ring*. Turn off the features that bring another library.",
-        &dependencies::on_cryptography(&WORKSPACE.lock),
     );
 }
 

@@ -6,11 +6,11 @@ use std::{
 };
 
 use anyhow::Result;
-use ring::{
+use aws_lc_rs::{
     rand::SystemRandom,
+    rsa::KeySize,
     signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, RSA_PKCS1_SHA256, RsaKeyPair},
 };
-use rsa::pkcs8::EncodePrivateKey as _;
 use service::RawSettings;
 use stories::Platform;
 use tokio::task::JoinSet;
@@ -70,11 +70,8 @@ async fn refresh_all(application: &Application, person: &str) -> Result<f64> {
 /// Signs a text as long as an ID token on all cores. Returns the number a second.
 fn plain_signatures(algorithm: &str, cores: usize) -> Result<f64> {
     let random = SystemRandom::new();
-    let rsa = rsa::PrivateKey::new(&mut rand::rng(), 2_048)?.to_pkcs8_der()?;
-    let rsa = RsaKeyPair::from_pkcs8(rsa.as_bytes())?;
-    let curve = &ECDSA_P256_SHA256_FIXED_SIGNING;
-    let document = EcdsaKeyPair::generate_pkcs8(curve, &random)?;
-    let elliptic = EcdsaKeyPair::from_pkcs8(curve, document.as_ref(), &random)?;
+    let rsa = RsaKeyPair::generate(KeySize::Rsa2048)?;
+    let elliptic = EcdsaKeyPair::generate(&ECDSA_P256_SHA256_FIXED_SIGNING)?;
     let (text, begun) = ([b'a'; 500], Instant::now());
     let sign_until_late = || {
         let (mut count, mut signature) = (0, [0; 256]);

@@ -1,12 +1,12 @@
 use std::sync::atomic::Ordering::SeqCst;
 
-use futures::FutureExt as _;
-use ring::{
+use aws_lc_rs::{
     rand::SystemRandom,
     signature::{
         ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _, RSA_PKCS1_SHA256, RsaKeyPair,
     },
 };
+use futures::FutureExt as _;
 use serde_json::{Value, json};
 use tonic::Code;
 
@@ -20,10 +20,7 @@ pub(crate) struct Key {
 
 impl Key {
     pub(crate) fn new(id: &str) -> Self {
-        let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
-        let random = SystemRandom::new();
-        let der = EcdsaKeyPair::generate_pkcs8(algorithm, &random).unwrap();
-        let pair = EcdsaKeyPair::from_pkcs8(algorithm, der.as_ref(), &random).unwrap();
+        let pair = EcdsaKeyPair::generate(&ECDSA_P256_SHA256_FIXED_SIGNING).unwrap();
         let (x, y) = pair.public_key().as_ref()[1..].split_at(32);
         let public = IdTokenKey {
             key_id: id.to_owned(),
@@ -143,7 +140,8 @@ async fn a_cancelled_call_does_not_cancel_the_fetch_of_keys() {
 fn an_rsa_signature_counts_only_for_its_message() {
     let der = include_bytes!("../../../../services/identity/src/clients/openid/tests/rsa.pk8");
     let pair = RsaKeyPair::from_pkcs8(der).unwrap();
-    let RsaPublicKeyComponents { n, e } = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public());
+    let RsaPublicKeyComponents { n, e } =
+        RsaPublicKeyComponents::<Vec<u8>>::from(pair.public_key());
     let mut signature = vec![0; n.len()];
     pair.sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), b"signed", &mut signature).unwrap();
     let signature = URL_SAFE_NO_PAD.encode(signature);

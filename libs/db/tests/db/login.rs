@@ -16,7 +16,7 @@ use tokio_rustls::{
     TlsAcceptor,
     rustls::{
         ServerConfig,
-        crypto::ring,
+        crypto::aws_lc_rs,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
         sign::{CertifiedKey, SingleCertAndKey},
     },
@@ -123,23 +123,14 @@ async fn a_server_that_does_not_answer_is_waited_for() {
 }
 
 #[tokio::test]
-async fn a_ca_as_server_certificate_needs_require_and_the_key_of_a_root() {
-    const ACCEPTED: &str = "the login has arrived";
-    const REFUSED: &str = "-addext basicConstraints=CA:FALSE";
+async fn a_ca_as_server_certificate_is_refused_with_its_remedy() {
     const OWN: &str = "self-signed/tls.crt";
-    for (certificate, mode, root, expected) in [
-        (OWN, "require", OWN, ACCEPTED),
-        (OWN, "verify-ca", OWN, REFUSED),
-        (OWN, "verify-full", OWN, REFUSED),
-        (OWN, "require", "first/ca.crt", REFUSED),
-        ("first/ca.crt", "require", "first/ca.crt", REFUSED),
-    ] {
-        let address = serve_tls(certificate, ACCEPTED).await;
-        let query = format!("sslmode={mode}&sslrootcert={CERTIFICATES}/{root}");
+    let address = serve_tls(OWN, "the login has arrived").await;
+    for mode in ["require", "verify-ca", "verify-full"] {
+        let query = format!("sslmode={mode}&sslrootcert={CERTIFICATES}/{OWN}");
         let error = log_in(&format!("postgres://u:p@{address}/d?{query}")).await.unwrap_err();
-        assert!(error.to_string().contains(expected), "{certificate}, {query}: {error}");
+        assert!(error.to_string().contains("-addext basicConstraints=CA:FALSE"), "{mode}: {error}");
     }
-    assert!(db::has_skipped_verification());
 }
 
 #[tokio::test]
@@ -151,7 +142,7 @@ async fn hostaddr_is_dialled_and_the_host_name_is_verified() {
         (NAMED, "verify-full", "db.invalid", ACCEPTED),
         (NAMED, "verify-full", "other.invalid", "not valid for name \"other.invalid\""),
         (NAMED, "verify-full", "", "not valid for name \"127.0.0.1\""),
-        ("self-signed/tls.crt", "require", "db.invalid", ACCEPTED),
+        (NAMED, "require", "other.invalid", ACCEPTED),
     ] {
         let port = serve_tls(certificate, ACCEPTED).await.port();
         let tls = format!("sslmode={mode}&sslrootcert={CERTIFICATES}/{certificate}");
@@ -186,11 +177,8 @@ async fn serve_tls(certificate: &str, message: &str) -> SocketAddr {
     let answer = [&b"E"[..], &length[..], fields.as_bytes()].concat();
     let ca = CertificateDer::from_pem_file(format!("{CERTIFICATES}/{certificate}")).unwrap();
     let key = PrivateKeyDer::from_pem_file(format!("{CERTIFICATES}/self-signed/tls.key")).unwrap();
-    let key = CertifiedKey::new(vec![ca], ring::sign::any_supported_type(&key).unwrap());
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-    let config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
-        .with_safe_default_protocol_versions()
-        .unwrap()
+    let key = CertifiedKey::new(vec![ca], aws_lc_rs::sign::any_supported_type(&key).unwrap());
+    let config = ServerConfig::builder()
         .with_no_client_auth()
         .with_cert_resolver(Arc::new(SingleCertAndKey::from(key)));
     let acceptor = TlsAcceptor::from(Arc::new(config));

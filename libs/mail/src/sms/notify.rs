@@ -1,9 +1,9 @@
 //! GOV.UK Notify. It sends only templates, so the operator creates one that consists of `((text))`.
 
+use aws_lc_rs::hmac;
 use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use kernel::{Clock, Uuid};
 use reqwest::{Client, RequestBuilder};
-use ring::hmac;
 use serde_json::{Value, json};
 
 use super::{

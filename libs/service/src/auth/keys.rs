@@ -21,7 +21,7 @@ use tonic::{Code, Status};
 
 use crate::{
     Claims, Peers, Timer, VerifyingKey,
-    auth::token::{ISSUER, TOKEN_TYPE, eddsa},
+    auth::token::{ISSUER, TOKEN_TYPE},
 };
 
 /// The keys that verify access tokens.
@@ -66,7 +66,6 @@ impl Keys {
     }
 
     fn new(source: Option<Peers>) -> Self {
-        eddsa::install();
         Self(Arc::new(Inner {
             known: RwLock::default(),
             verified: RwLock::default(),

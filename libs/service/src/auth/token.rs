@@ -1,7 +1,9 @@
 //! Access tokens (JWT): their claims and their signing key.
 
-pub(crate) mod eddsa;
-
+use aws_lc_rs::{
+    hmac,
+    signature::{Ed25519KeyPair, KeyPair as _},
+};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use kernel::{Time, Uuid};
@@ -92,15 +94,14 @@ pub struct VerifyingKey {
 impl Signer {
     /// Derives the key pair from a secret. The same secret always gives the same keys.
     pub fn derive(secret: &[u8]) -> Self {
-        eddsa::install();
-        let root = ring::hmac::Key::new(ring::hmac::HMAC_SHA256, secret);
-        let seed = ring::hmac::sign(&root, b"access-token-signing");
+        let root = hmac::Key::new(hmac::HMAC_SHA256, secret);
+        let seed = hmac::sign(&root, b"access-token-signing");
         // PKCS #8 (RFC 8410): a fixed head before the 32 bytes of the seed.
         let mut der = b"\x30\x2e\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20".to_vec();
         der.extend(seed.as_ref());
-        let pair = ring::signature::Ed25519KeyPair::from_seed_unchecked(seed.as_ref())
+        let pair = Ed25519KeyPair::from_seed_unchecked(seed.as_ref())
             .unwrap_or_else(|_| unreachable!("an HMAC-SHA-256 has the 32 bytes of a seed"));
-        let public_key = ring::signature::KeyPair::public_key(&pair).as_ref().to_vec();
+        let public_key = pair.public_key().as_ref().to_vec();
         Self {
             encoding: EncodingKey::from_ed_der(&der),
             verifying: VerifyingKey { key_id: thumbprint(&public_key), public_key },
@@ -209,7 +210,7 @@ impl Claims {
 fn thumbprint(public_key: &[u8]) -> String {
     let x = URL_SAFE_NO_PAD.encode(public_key);
     let canonical = format!(r#"{{"crv":"Ed25519","kty":"OKP","x":"{x}"}}"#);
-    URL_SAFE_NO_PAD.encode(ring::digest::digest(&ring::digest::SHA256, canonical.as_bytes()))
+    URL_SAFE_NO_PAD.encode(kernel::sha256(canonical.as_bytes()))
 }
 
 #[cfg(test)]

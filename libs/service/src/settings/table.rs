@@ -174,7 +174,7 @@ settings! {
         plain("email domains such as example.com, separated by commas", "the domain of mail_from", &[Notification]),
         "Domains that organisations may use for their own sender addresses";
     dkim_key: Option<Arc<DkimKey>> = |it| it.optional(|text| DkimKey::parse(text).map(Arc::new));
-        secret("an RSA (2048 to 4096 bits) or Ed25519 private key in PEM, with dkim_selector", "", &[Mailer]),
+        secret("an RSA (2048 to 8192 bits) or Ed25519 private key in PEM, with dkim_selector", "", &[Mailer]),
         "DKIM key that signs emails. Without it, emails are not signed";
     dkim_selector: Option<String> = |it| it.optional(parse_selector);
         plain("a name such as mails2026, with dkim_key", "", &[Mailer]),

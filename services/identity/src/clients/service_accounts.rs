@@ -38,7 +38,7 @@ use crate::{
 
 /// The hash of a secret, which is stored in its place.
 pub(crate) fn hash(secret: &str) -> Vec<u8> {
-    ring::digest::digest(&ring::digest::SHA256, secret.as_bytes()).as_ref().to_vec()
+    aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, secret.as_bytes()).as_ref().to_vec()
 }
 
 pub(crate) fn new_secret() -> Result<String, Error> {

@@ -1,7 +1,7 @@
 //! Mailgun's webhooks: one event, with an HMAC. The HMAC does not cover the event, so its secret tag must match too.
 
+use aws_lc_rs::hmac;
 use mail::ReturnTag;
-use ring::hmac;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use serde_json::Value;

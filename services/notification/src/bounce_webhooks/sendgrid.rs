@@ -1,9 +1,9 @@
 //! SendGrid's Signed Event Webhook: a batch of events, with ECDSA over a timestamp and the body.
 
 use api::notification::v1::ReceiveBounceWebhookRequest;
+use aws_lc_rs::signature::{ECDSA_P256_SHA256_ASN1, UnparsedPublicKey};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use mail::ReturnTag;
-use ring::signature::{ECDSA_P256_SHA256_ASN1, UnparsedPublicKey};
 use serde_json::Value;
 
 use super::{Event, items, parse, tag_in, text, words};

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use aws_lc_rs::signature::{
+    RSA_PKCS1_2048_8192_SHA1_FOR_LEGACY_USE_ONLY, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey,
+};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use mail::SnsTopic;
 use moka::future::Cache;
-use ring::signature::{
-    RSA_PKCS1_2048_8192_SHA1_FOR_LEGACY_USE_ONLY, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey,
-};
 use serde::Deserialize;
 use service::{HttpClient, Settings};
 use tonic::Code;

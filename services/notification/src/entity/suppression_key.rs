@@ -3,8 +3,8 @@
 //! The hash of an erased address cannot be computed again, so its key must outlive the secret key. Each secret key
 //! masks a copy of it.
 
+use aws_lc_rs::hmac;
 use kernel::{SealKey, Sealed, Time, sha256};
-use ring::hmac;
 use sea_orm::{QueryOrder as _, entity::prelude::*, sea_query::OnConflict};
 use service::Infra;
 

@@ -53,8 +53,7 @@ type Shared = axum::extract::State<Arc<Service>>;
 
 /// Returns all pages of the service.
 pub fn routes(settings: Settings, database: DatabaseConnection) -> Router {
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-    let _ = tokio_rustls::rustls::crypto::ring::default_provider().install_default();
+    let _ = tokio_rustls::rustls::crypto::aws_lc_rs::default_provider().install_default();
     let http = reqwest::Client::default();
     Router::new()
         .route("/", get(page::home))

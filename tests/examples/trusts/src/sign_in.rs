@@ -1,15 +1,15 @@
 //! The authorization code flow of OpenID Connect, with PKCE.
 
+use aws_lc_rs::{
+    digest::{SHA256, digest},
+    hmac,
+};
 use axum::{
     extract::{Query, State},
     http::{HeaderMap, header},
     response::{AppendHeaders, IntoResponse, Redirect},
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use ring::{
-    digest::{SHA256, digest},
-    hmac,
-};
 use serde::Deserialize;
 use url::Url;
 

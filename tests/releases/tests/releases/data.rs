@@ -2,6 +2,7 @@
 
 use std::{fs, path::Path};
 
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::{Database, DatabaseUrl};
 use kernel::{Clock, Duration, ManualClock};
@@ -9,7 +10,6 @@ use releases::data::{
     Notes, OpenId, SERVICES, customer::workload_settings, invite_and_revoke, invite_grace,
     run_command,
 };
-use ring::hmac;
 use sea_orm::ConnectionTrait as _;
 use serde_json::{Value, json};
 use service::RawSettings;

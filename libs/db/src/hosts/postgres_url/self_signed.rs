@@ -37,8 +37,7 @@ impl PostgresUrl {
             Some(file) => tokio::fs::read(file).await?,
             None => return Ok(false),
         };
-        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-        let provider = crypto::ring::default_provider();
+        let provider = crypto::aws_lc_rs::default_provider();
         let verifier = PinVerifier {
             certificates: CertificateDer::pem_slice_iter(&pem).map_while(Result::ok).collect(),
             algorithms: provider.signature_verification_algorithms,

@@ -1,8 +1,8 @@
 //! Dialogues with mocks that answer as the providers' API references describe.
 
+use aws_lc_rs::hmac;
 use base64::prelude::*;
 use kernel::Clock;
-use ring::hmac;
 use serde_json::json;
 use testkit::{HttpRequest, HttpSink};
 

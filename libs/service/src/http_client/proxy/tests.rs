@@ -9,7 +9,6 @@ use tokio_rustls::{
     TlsAcceptor,
     rustls::{
         ServerConfig,
-        crypto::ring,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     },
 };
@@ -40,10 +39,7 @@ async fn read_until(stream: &mut (impl AsyncRead + Unpin), end: &str, log: &Mute
 impl TestProxy {
     async fn start() -> Self {
         let chain = vec![CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).unwrap()];
-        #[expect(deprecated, reason = "ring has no post-quantum key exchange")]
-        let tls = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_safe_default_protocol_versions()
-            .unwrap()
+        let tls = ServerConfig::builder()
             .with_no_client_auth()
             .with_single_cert(chain, PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).unwrap());
         let tls = TlsAcceptor::from(Arc::new(tls.unwrap()));

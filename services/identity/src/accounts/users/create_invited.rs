@@ -4,8 +4,8 @@ use api::identity::v1::{
     BatchCreateInvitedUsersRequest, BatchCreateInvitedUsersResponse, CreateInvitedUserRequest,
     CreateInvitedUserResponse, User,
 };
+use aws_lc_rs::rand::{SecureRandom as _, SystemRandom};
 use kernel::{DisplayName, Duration, EmailAddress, Fields, Time, parse_id};
-use ring::rand::{SecureRandom as _, SystemRandom};
 use sea_orm::{
     ActiveValue::Set,
     ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QueryTrait as _,

@@ -8,8 +8,8 @@
 use std::num::NonZeroU32;
 
 use argon2::{Argon2, password_hash::phc::Output};
+use aws_lc_rs::{digest, hmac, pbkdf2};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use ring::{digest, hmac, pbkdf2};
 use secrecy::{ExposeSecret as _, SecretString};
 use unicode_normalization::UnicodeNormalization as _;
 

@@ -1,19 +1,20 @@
 use api::identity::v1::IdTokenKey;
-use ring::{
+use aws_lc_rs::{
+    encoding::AsDer as _,
     error::Unspecified,
     rand::SystemRandom,
+    rsa::KeySize,
     signature::{
         ECDSA_P256_SHA256_FIXED, ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _,
         RSA_PKCS1_2048_8192_SHA256, RSA_PKCS1_SHA256, RsaKeyPair, RsaPublicKeyComponents,
         UnparsedPublicKey,
     },
 };
-use rsa::pkcs8::EncodePrivateKey as _;
 
 use crate::entity::id_token_key::Algorithm;
 
 /// The size of new RSA keys, which every client accepts.
-const RSA_BITS: usize = 2_048;
+const RSA_SIZE: KeySize = KeySize::Rsa2048;
 
 /// A key pair of one of the algorithms for ID tokens.
 pub(super) enum KeyPair {
@@ -21,21 +22,18 @@ pub(super) enum KeyPair {
     Curve(EcdsaKeyPair),
 }
 
-/// Creates a private key, in the form of PKCS #8. For RSA, this keeps a core busy for up to a few seconds.
+/// Creates a private key, in the form of PKCS #8. For RSA, this keeps a core busy for up to a second.
 ///
 /// `None` if the machine has no random bytes.
 pub(super) fn create(algorithm: Algorithm) -> Option<Vec<u8>> {
     match algorithm {
         Algorithm::Rs256 => {
-            let key = rsa::PrivateKey::new(&mut rand::rng(), RSA_BITS).ok()?;
-            Some(key.to_pkcs8_der().ok()?.as_bytes().to_vec())
+            let key = RsaKeyPair::generate(RSA_SIZE).ok()?;
+            Some(key.as_der().ok()?.as_ref().to_vec())
         }
         Algorithm::Es256 => {
-            let key = EcdsaKeyPair::generate_pkcs8(
-                &ECDSA_P256_SHA256_FIXED_SIGNING,
-                &SystemRandom::new(),
-            );
-            Some(key.ok()?.as_ref().to_vec())
+            let key = EcdsaKeyPair::generate(&ECDSA_P256_SHA256_FIXED_SIGNING).ok()?;
+            Some(key.to_pkcs8v1().ok()?.as_ref().to_vec())
         }
     }
 }
@@ -46,8 +44,7 @@ impl KeyPair {
         match algorithm {
             Algorithm::Rs256 => RsaKeyPair::from_pkcs8(private_key).ok().map(Self::Rsa),
             Algorithm::Es256 => {
-                let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
-                let pair = EcdsaKeyPair::from_pkcs8(algorithm, private_key, &SystemRandom::new());
+                let pair = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, private_key);
                 pair.ok().map(Self::Curve)
             }
         }
@@ -57,7 +54,7 @@ impl KeyPair {
         let random = SystemRandom::new();
         match self {
             Self::Rsa(pair) => {
-                let mut signature = vec![0; pair.public().modulus_len()];
+                let mut signature = vec![0; pair.public_modulus_len()];
                 pair.sign(&RSA_PKCS1_SHA256, &random, message, &mut signature)?;
                 Ok(signature)
             }
@@ -84,7 +81,8 @@ impl KeyPair {
     pub(super) fn public_numbers(&self) -> IdTokenKey {
         match self {
             Self::Rsa(pair) => {
-                let RsaPublicKeyComponents { n, e } = RsaPublicKeyComponents::from(pair.public());
+                let RsaPublicKeyComponents { n, e } =
+                    RsaPublicKeyComponents::from(pair.public_key());
                 IdTokenKey { n, e, ..IdTokenKey::default() }
             }
             Self::Curve(pair) => {

@@ -21,11 +21,11 @@ use api::{
     identity::v1::{authorise_response::Next, *},
     organisation::v1::{Application, ClientAccess},
 };
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use kernel::{Uuid, sha256};
-use ring::signature::{
+use aws_lc_rs::signature::{
     ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
 };
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::{Uuid, sha256};
 use serde_json::Value;
 use testkit::TestInfra;
 use tonic::Status;

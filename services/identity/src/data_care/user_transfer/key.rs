@@ -4,9 +4,9 @@
 //! and stored encrypted. A second row proves that a command has the secret key of the running service.
 
 use anyhow::{Context as _, anyhow};
+use aws_lc_rs::hmac;
 use db::Database;
 use kernel::{SealKey, Uuid};
-use ring::hmac;
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::Infra;
 

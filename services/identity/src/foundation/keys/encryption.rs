@@ -1,11 +1,11 @@
 //! Encrypts the secrets that the database must give back: private keys, and the secrets of authenticator apps.
 
-use kernel::{SealKey, Sealed, Uuid};
-use ring::{
+use aws_lc_rs::{
     aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey},
     error::Unspecified,
     rand::{SystemRandom, generate},
 };
+use kernel::{SealKey, Sealed, Uuid};
 
 use crate::error::Error;
 

@@ -1,9 +1,9 @@
 //! Signed requests to applications.
 
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use bus::Queue;
 use kernel::{Sealed, Time, Uuid};
-use ring::hmac;
 use sea_orm::{DbErr, EntityTrait as _};
 use serde_json::json;
 use service::{HandlerError, HttpError, Message, RootSlots, WebhookResponse};

@@ -1,8 +1,8 @@
 //! A caller with more trusts than userinfo lists. A mock of userinfo saves creating 1,000 trusts.
 
+use aws_lc_rs::hmac;
 use axum::{Json, Router, routing::get};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use ring::hmac;
 use sea_orm::DatabaseConnection;
 use serde_json::json;
 use stories::CLIENT_SECRET;

@@ -1,7 +1,7 @@
 //! A customer books Reports, stops paying, tries every way back in, and pays.
 
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use ring::hmac;
 use stories::Answer;
 use usher_client::organisation::v1::WatchChangesRequest;
 

@@ -6,11 +6,11 @@
 use std::num::NonZeroU32;
 
 use argon2::{Algorithm, Argon2, Params, Version, password_hash::phc::Output};
+use aws_lc_rs::pbkdf2::{PBKDF2_HMAC_SHA1, PBKDF2_HMAC_SHA256, PBKDF2_HMAC_SHA512};
 use base64::{
     Engine as _, alphabet,
     engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig},
 };
-use ring::pbkdf2::{PBKDF2_HMAC_SHA1, PBKDF2_HMAC_SHA256, PBKDF2_HMAC_SHA512};
 
 use super::{BcryptInput, ImportedHash};
 

@@ -173,9 +173,9 @@ fn read_algorithm(
 
 #[cfg(test)]
 mod tests {
+    use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair as _};
     use base64::engine::general_purpose::STANDARD;
     use openidconnect::Nonce;
-    use ring::signature::{Ed25519KeyPair, KeyPair as _};
 
     use super::{super::metadata, *};
 

@@ -1,4 +1,4 @@
-use ring::{
+use aws_lc_rs::{
     rand::SystemRandom,
     signature::{ECDSA_P256_SHA256_ASN1_SIGNING as P256, EcdsaKeyPair, KeyPair as _},
 };
@@ -12,7 +12,7 @@ testkit::on_both_databases!(
 
 fn new_key() -> EcdsaKeyPair {
     let document = EcdsaKeyPair::generate_pkcs8(&P256, &SystemRandom::new()).unwrap();
-    EcdsaKeyPair::from_pkcs8(&P256, document.as_ref(), &SystemRandom::new()).unwrap()
+    EcdsaKeyPair::from_pkcs8(&P256, document.as_ref()).unwrap()
 }
 
 /// Signs a batch in which the event follows one of another sender. SendGrid ends its lines with CRLF.

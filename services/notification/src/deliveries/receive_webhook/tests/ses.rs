@@ -1,8 +1,8 @@
-use mail::SnsTopic;
-use ring::{
+use aws_lc_rs::{
     rand::SystemRandom,
     signature::{RSA_PKCS1_SHA256, RsaKeyPair},
 };
+use mail::SnsTopic;
 use testkit::HttpSink;
 use url::Url;
 

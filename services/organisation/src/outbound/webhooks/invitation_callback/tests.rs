@@ -4,10 +4,10 @@ use api::organisation::v1::{
     AcceptInvitationRequest, ListFailedCallbacksRequest, ResendFailedCallbacksRequest,
     RevokeInvitationRequest,
 };
+use aws_lc_rs::hmac;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::outbox;
 use kernel::{Duration, SealKey};
-use ring::hmac;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
 use service::HttpError;
 use testkit::{HttpSink, TestInfra, eventually};

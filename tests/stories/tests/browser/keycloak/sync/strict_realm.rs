@@ -1,7 +1,7 @@
 //! A realm with *Email as username* and required names, a lasting conflict, and wrong settings.
 
+use aws_lc_rs::hmac;
 use base64::engine::general_purpose::STANDARD;
-use ring::hmac;
 
 use super::*;
 
