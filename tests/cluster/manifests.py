@@ -336,11 +336,6 @@ class Chart(unittest.TestCase):
         # With egress rules, the API server would need one.
         self.assertEqual(policy["policyTypes"], ["Ingress"])
 
-    def test_a_variable_that_was_written_twice_gets_another_name(self):
-        names = by_name(Release("minimal", "settings.cache_url=redis://cache").container("mailer")["env"])
-        self.assertEqual([it for it in names if not it.isupper()], ["USHER_cache_url"])
-        self.assertNotIn("USHER_CACHE_URL", names)
-
     def test_the_home_folder_is_writable(self):
         release = Release("minimal")
         mount = {"name": "home", "mountPath": release.env("gateway")["HOME"]}

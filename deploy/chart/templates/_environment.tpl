@@ -62,8 +62,6 @@ settings, the Secret. */}}
 {{- if $settings.languages_dir }}{{ fail "set either `languages` or the setting languages_dir" }}{{ end }}
 {{- $_ := set $settings "languages_dir" "/run/languages" }}
 {{- end }}
-{{- $given := keys $settings }}
-{{- $provided := list }}
 {{- $secrets := list "database_url" }}
 {{- if eq .component "migrate" }}
 {{- $settings = pick $settings "environment" "allow_embedded" "database_url" "database_url_file" }}
@@ -76,10 +74,7 @@ settings, the Secret. */}}
 {{- $secrets = omit $references "database_ca" | keys }}
 {{- else }}
 {{- $secrets = (get (include "usher.services" .root | fromYaml) .component).secrets }}
-{{- $wiring := include "usher.wiring" . | fromYaml }}
-{{- $settings = mergeOverwrite $settings $wiring }}
-{{- $provided = keys $wiring }}
-{{- range $secrets }}{{ $provided = append $provided (regexFind "[a-z_]+" .) }}{{ end }}
+{{- $settings = include "usher.wiring" . | fromYaml | mergeOverwrite $settings }}
 {{- end }}
 
 {{- $variables := dict "HOME" (dict "value" "/run/home") }}
@@ -113,10 +108,7 @@ settings, the Secret. */}}
 {{- $plain := list }}
 {{- $referenced := list }}
 {{- range $name, $variable := $variables }}
-{{- /* Chart 0.2.0 wrote a variable twice if it was also under `settings`. A client-side upgrade deletes both, unless
-the name changes. Usher ignores the case after the prefix. */}}
-{{- $setting := trimPrefix "USHER_" $name | lower }}
-{{- $_ := set $variable "name" (and (has $setting $given) (has $setting $provided) | ternary (print "USHER_" $setting) $name) }}
+{{- $_ := set $variable "name" $name }}
 {{- if $variable.valueFrom }}{{ $referenced = append $referenced $variable }}{{ else }}{{ $plain = append $plain $variable }}{{ end }}
 {{- end }}
 {{- concat $referenced $extra $plain | toYaml }}
