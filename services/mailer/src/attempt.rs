@@ -7,7 +7,7 @@ use std::{collections::HashMap, time::Duration};
 
 use api::notification::v1::{
     AttemptOutcome, ClaimDeliveryRequest, Delivery, DeliveryState, RecordAttemptRequest,
-    RenderMailRequest, RenderMailResponse, TranslatedValue,
+    RenderMailRequest, RenderMailResponse,
 };
 use kernel::{EmailAddress, Time};
 use mail::{Blame, Stage};
@@ -44,11 +44,9 @@ pub(crate) struct MailRequest<'a> {
     pub locale: MailLocale,
     /// The variables of the template. Empty ones are left out.
     pub variables: Vec<(&'a str, String)>,
-    /// The name and the English value of the variable that lists the roles. If the template that applies is in English,
-    /// this value replaces the translated one, so that the email does not mix languages.
-    pub english_roles: Option<(&'a str, String)>,
-    /// Variables that 0.5.0 does not know. They travel in a field that its notification service ignores.
-    pub newer_variables: HashMap<String, TranslatedValue>,
+    /// The English values of the variables that list roles. If the template that applies is in English, they replace
+    /// the translated ones, so that the email does not mix languages.
+    pub english_roles: Vec<(&'a str, String)>,
     /// The expiry of the link or code in the email, if it has one.
     pub link_end: Option<Time>,
     /// The batch of invitation emails that this email shares its calls with ([`crate::groups`]). `None` for others.
@@ -100,7 +98,6 @@ struct Attempt {
     locale: String,
     variables: HashMap<String, String>,
     english_variables: HashMap<String, String>,
-    newer_variables: HashMap<String, TranslatedValue>,
     link_end: Option<Time>,
     group: Option<Member>,
 }
@@ -137,7 +134,6 @@ pub(crate) async fn deliver(
         locale,
         variables,
         english_roles,
-        newer_variables,
         link_end,
         group,
     } = request;
@@ -196,7 +192,6 @@ pub(crate) async fn deliver(
         locale: locale.reader,
         variables,
         english_variables,
-        newer_variables,
         link_end,
         group,
     };
@@ -341,7 +336,6 @@ async fn send(
         locale,
         variables,
         english_variables,
-        newer_variables,
         link_end: _,
         group,
     } = attempt;
@@ -351,9 +345,9 @@ async fn send(
         organisation_id: delivery.organisation_id.clone(),
         variables: variables.clone(),
         english_variables: english_variables.clone(),
-        newer_variables: newer_variables.clone(),
         organisation_path: organisation_path.clone(),
         application_id: application_id.clone(),
+        ..Default::default()
     };
     let answer = mailer.call(auth.clone(), request).await;
     drop(group.take());

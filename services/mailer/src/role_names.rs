@@ -1,12 +1,9 @@
 //! Names roles in the language of an email.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
-use api::{
-    notification::v1::TranslatedValue,
-    organisation::v1::{Invitation, MemberApplication},
-};
-use languages::{ENGLISH, Language, Languages};
+use api::organisation::v1::{Invitation, MemberApplication};
+use languages::{Language, Languages};
 
 /// Internal: characters in a list of roles. A variable takes 2000, and may have two lists and two names.
 const MAX_LIST_CHARS: usize = 700;
@@ -29,9 +26,8 @@ pub(crate) fn of_application(display_names: &[String], language: &Language) -> S
 pub(crate) fn of_offer(
     invitation: &Invitation,
     access: Option<&MemberApplication>,
-    languages: &Languages,
-    locale: &str,
-) -> HashMap<String, TranslatedValue> {
+    language: &Language,
+) -> Vec<(&'static str, String)> {
     let offered = &invitation.application_role_display_names;
     let keys = access.map_or(&[][..], |access| &access.roles);
     let passed_down = access.map_or(&[][..], |access| &access.roles_applying_below);
@@ -45,16 +41,11 @@ pub(crate) fn of_offer(
     if in_application.is_empty() && at_organisation.is_empty() {
         at_organisation.clone_from(&invitation.role_display_names);
     }
-    let translated = |write: &dyn Fn(&Language) -> String| TranslatedValue {
-        text: write(languages.find_or_default(locale)),
-        english: write(languages.find_or_default(ENGLISH)),
-    };
-    let variables = [
-        ("application_roles", translated(&|language| of_application(&in_application, language))),
-        ("organisation_roles", translated(&|language| of_organisation(&at_organisation, language))),
-        ("roles_applying_below", translated(&|language| of_application(&below, language))),
-    ];
-    variables.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+    vec![
+        ("application_roles", of_application(&in_application, language)),
+        ("organisation_roles", of_organisation(&at_organisation, language)),
+        ("roles_applying_below", of_application(&below, language)),
+    ]
 }
 
 /// Returns the names of the roles other than `user`. The keys are in the order of the names, if they are known.

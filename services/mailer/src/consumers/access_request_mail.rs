@@ -81,8 +81,7 @@ pub(super) async fn access_request_mail(
         template,
         locale,
         variables,
-        english_roles: Some(("wanted", in_english)),
-        newer_variables: Default::default(),
+        english_roles: vec![("wanted", in_english)],
         group: None,
     };
     deliver(mailer, auth, turn, request).await

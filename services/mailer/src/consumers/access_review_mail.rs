@@ -62,8 +62,7 @@ pub(super) async fn access_review_mail(
             ("due_at", rfc3339(mail.due_at).unwrap_or_default()),
             ("link", mail.link),
         ],
-        english_roles: None,
-        newer_variables: Default::default(),
+        english_roles: Vec::new(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

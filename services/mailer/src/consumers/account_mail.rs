@@ -84,8 +84,7 @@ pub(super) async fn account_mail(
         // The identity service has already considered the account.
         locale: MailLocale::new(&mail.locale, ""),
         variables,
-        english_roles: None,
-        newer_variables: Default::default(),
+        english_roles: Vec::new(),
         group: None,
     };
     deliver(mailer, auth, turn, request).await

@@ -81,24 +81,22 @@ pub(super) async fn invitation_issued(
     };
     let locale = MailLocale::new(invitation.named_locale(), &user.locale);
     let [roles, english_roles] = [locale.reader.as_str(), ENGLISH].map(|locale| {
-        role_names::of_invitation(
+        if kind == MailKind::Expired {
+            return Vec::new();
+        }
+        let all = role_names::of_invitation(
             &invitation,
             &mail.organisation_display_name,
             &mail.application_display_name,
             mailer.languages,
             locale,
-        )
+        );
+        let language = mailer.languages.find_or_default(locale);
+        let mut lists =
+            role_names::of_offer(&invitation, mail.offered_application.as_ref(), language);
+        lists.push(("roles", all));
+        lists
     });
-    // The variables that list the offered roles by kind, such as `application_roles`.
-    let offer_variables = match kind {
-        MailKind::Expired => Default::default(),
-        _ => role_names::of_offer(
-            &invitation,
-            mail.offered_application.as_ref(),
-            mailer.languages,
-            &locale.reader,
-        ),
-    };
     // Until the person enrols, the account has the name that their first inviter typed. That inviter may belong to
     // another tenant, so use the name in this invitation instead.
     let has_own_name = user.status() != UserStatus::Invited && !user.display_name.is_empty();
@@ -110,12 +108,9 @@ pub(super) async fn invitation_issued(
         ("application_name", mail.application_display_name),
         ("expires_at", expires_at),
     ];
+    variables.extend(roles);
     if kind != MailKind::Expired {
-        variables.extend([
-            ("personal_message", invitation.personal_message),
-            ("roles", roles),
-            ("link", mail.link),
-        ]);
+        variables.extend([("personal_message", invitation.personal_message), ("link", mail.link)]);
     }
     let request = MailRequest {
         cause: message,
@@ -138,8 +133,7 @@ pub(super) async fn invitation_issued(
         template,
         locale,
         variables,
-        english_roles: (kind != MailKind::Expired).then_some(("roles", english_roles)),
-        newer_variables: offer_variables,
+        english_roles,
         group: Some(group),
     };
     deliver(mailer, auth, turn, request).await
@@ -307,6 +301,8 @@ mod tests {
         assert_eq!(variable(0, "inviter_name"), "Grace Hopper");
         assert_eq!(variable(0, "roles"), "Genehmiger, Mitglied");
         assert_eq!(filled[0].english_variables["roles"], "Approver, Member");
+        assert_eq!(variable(0, "organisation_roles"), "Genehmiger, Mitglied");
+        assert_eq!(filled[0].english_variables["organisation_roles"], "Approver, Member");
         assert_eq!(variable(0, "link"), "https://usher.example/invitations/token");
         assert_eq!(variable(0, "expires_at"), "2026-06-03T12:00:00Z");
     }

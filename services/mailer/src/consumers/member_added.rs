@@ -94,8 +94,7 @@ pub(super) async fn member_added(
         template,
         variables,
         locale,
-        english_roles: Some(("roles", english_roles)),
-        newer_variables: Default::default(),
+        english_roles: vec![("roles", english_roles)],
         group: None,
     };
     deliver(mailer, auth, turn, request).await

@@ -121,6 +121,7 @@ fn parse(
         mut english_variables,
         newer_variables,
     } = request;
+    // Serves 0.6: its mailer sends the lists of roles by kind in this field.
     for (name, TranslatedValue { text, english }) in newer_variables {
         if english != text {
             english_variables.insert(name.clone(), english);

@@ -49,6 +49,11 @@ async fn an_english_override_hides_a_translation_and_is_wholly_english(test_infr
         }
     }
 
+    // Serves 0.6: its mailer sends some variables in a field of their own.
+    let roles = TranslatedValue { text: "Invité".to_owned(), english: "Guest".to_owned() };
+    request.newer_variables.insert("roles".to_owned(), roles);
+    assert!(tree.render(request.clone()).await.subject.starts_with("Invité, 3"));
+
     request.english_variables.insert("link".to_owned(), "no address".to_owned());
     let refused = tree.operator.templates().render_mail(request).await;
     assert_eq!(violations(refused), ["variables[link]"]);
