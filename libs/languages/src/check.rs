@@ -6,7 +6,7 @@ use fluent_syntax::{ast::Entry, parser::parse_runtime};
 
 use crate::{
     Problem,
-    english::{ORIGINALS, Original, RETIRED},
+    english::{ORIGINALS, Original},
     folder::LANGUAGE,
     language::plural_forms,
     outline::Outline,
@@ -76,7 +76,7 @@ fn entries(text: &str) -> Vec<(usize, String)> {
         let line = if line.starts_with('#') || line.trim().is_empty() { "" } else { line };
         // Fluent would append an indented message to the text above it.
         let id = line.split_once('=').map(|(id, _)| id.trim());
-        let is_message = id.is_some_and(|id| ORIGINALS.contains_key(id) || RETIRED.contains(&id));
+        let is_message = id.is_some_and(|id| ORIGINALS.contains_key(id));
         let line = if is_message { line.trim_start() } else { line };
         let line = &*with_plain_indent(line);
         let continues =
@@ -121,9 +121,6 @@ fn check_entry(source: &str, seen: &mut BTreeSet<String>) -> Result<Outline, Fau
         return Err(Fault::new("terms are not supported. Write the word in each message"));
     };
     let id = message.id.name;
-    if RETIRED.contains(&id) {
-        return Ok(Outline::default());
-    }
     let original = ORIGINALS.get(id).ok_or_else(|| Fault::new(format!("unknown message {id}")))?;
     let outline = Outline::of(message);
     check_names(source, &outline, &original.outline)?;
@@ -165,9 +162,7 @@ fn check_names(source: &str, outline: &Outline, english: &Outline) -> Result<(),
             "braces take a variable or a quoted text. Terms and functions are not supported",
         ));
     }
-    if let Some(id) =
-        outline.ids.difference(&english.ids).find(|id| !RETIRED.contains(&id.as_str()))
-    {
+    if let Some(id) = outline.ids.difference(&english.ids).next() {
         let attribute = id.trim_start_matches(|c: char| c != '.');
         return Err(Fault::at(source, attribute, format!("unknown message {id}")));
     }

@@ -13,30 +13,6 @@ use crate::{
 /// The tag of the language that has every text.
 pub const ENGLISH: &str = "en";
 
-/// Released messages and attributes that nothing shows any more. An operator may still translate them.
-pub(crate) const RETIRED: &[&str] = &[
-    "access-approval-required",
-    "account-workload-upgrade",
-    "api-credentials.upgrade",
-    "application-customers.upgrade",
-    "application-upgrade",
-    "applies-below.upgrade",
-    "attributes.upgrade",
-    "directory-upgrade",
-    "invite-application-roles",
-    "invited-address",
-    "join-about",
-    "join-organisation-roles",
-    "link-works",
-    "mfa-request-upgrade",
-    "move-upgrade",
-    "orphans-upgrade",
-    "reserved-roles.upgrade",
-    "review-start.upgrade",
-    "root-delete-upgrade",
-    "social-setup.upgrade",
-];
-
 /// An English message.
 pub(crate) struct Original {
     /// The name of its file.

@@ -9,7 +9,7 @@ use crate::{
     Language, Languages, Problem, Values,
     built_in::FOLDERS,
     check::usable_messages,
-    english::{ORIGINALS, RETIRED},
+    english::ORIGINALS,
     folder::{CONSOLE, Folder, LANGUAGE, MEMBERS},
     iso_date_and_time,
     outline::Outline,
@@ -201,16 +201,6 @@ fn a_folder_is_laid_over_the_built_in_texts_one_by_one() {
     assert_eq!(["month-1", "month-3"].map(|id| swiss.text(id, &[])), ["Jänner", "März"]);
     let emails = swiss.emails().iter().filter(|it| it.name == "password-reset");
     assert_eq!(emails.map(|it| it.is_built_in).collect::<Vec<_>>(), [false, true]);
-}
-
-#[test]
-fn a_translation_of_a_retired_text_is_no_problem() {
-    let messages = "move-upgrade = Aros\nattributes = Priodoleddau\n    .upgrade = Aros";
-    let languages = load(&[("cy/console.ftl", messages)]);
-    assert_eq!(languages.find("cy").unwrap().text("attributes", &[]), "Priodoleddau");
-    for id in RETIRED {
-        assert_eq!(Languages::built_in().english().message(id, &Values::new()), None, "{id}");
-    }
 }
 
 #[test]
