@@ -326,15 +326,6 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_of_an_earlier_version_only_warns() {
-        let pairs = [("RPC_TIMEOUT_SECONDS", "20"), ("DATABASE_URL", "postgres://localhost/usher")];
-        let settings = Settings::parse(&raw(&pairs), ProcessKind::Migrate).unwrap();
-        let warning =
-            "USHER_RPC_TIMEOUT_SECONDS has no effect any more: set rpc_timeout, such as 10s";
-        assert_eq!(settings.warnings, [warning]);
-    }
-
-    #[test]
     fn usher_up_warns_of_each_setting_that_it_ignores() {
         let secret = "0123456789abcdef0123456789abcdef";
         let accounts = format!("mailer={secret}");

@@ -17,7 +17,7 @@ pub(super) fn parse(bytes: &[u8]) -> Result<Table, String> {
 
 /// Returns the text of a value, or else the form that its setting expects.
 pub(super) fn text_of(name: &str, value: Value) -> Result<String, &'static str> {
-    // The reader reports unknown and retired names.
+    // The reader reports unknown names.
     let Some(setting) = SETTINGS.iter().find(|it| it.name == name) else {
         return Ok(scalar(value).unwrap_or_default());
     };

@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, str::FromStr};
 
-use super::{ProcessKind, RawSettings, SETTINGS, Setting, table::RETIRED};
+use super::{ProcessKind, RawSettings, SETTINGS, Setting};
 
 /// Reads the settings of one kind of process, and collects their errors.
 pub(super) struct Reader<'a> {
@@ -46,14 +46,6 @@ impl Reader<'_> {
         self.raw.0.get(name).map_or_else(variable, |found| found.place.clone())
     }
 
-    /// Returns a warning for each setting that has no effect any more.
-    pub(super) fn retired(&self) -> Vec<String> {
-        let found = RETIRED.iter().filter_map(|(name, hint)| Some((self.raw.0.get(*name)?, hint)));
-        found
-            .map(|(found, hint)| format!("{} has no effect any more: {hint}", found.place))
-            .collect()
-    }
-
     /// Returns a warning for each setting that `usher up` ignores. One service ignores those of the others in silence,
     /// because they may share a file.
     pub(super) fn ignored_by_up(&self) -> Vec<String> {
@@ -65,11 +57,10 @@ impl Reader<'_> {
         SETTINGS.iter().filter_map(warning).collect()
     }
 
-    /// Notes every name that is no setting, and was none in an earlier version.
+    /// Notes every name that is no setting.
     pub(super) fn reject_unknown(&mut self) {
         for (name, found) in &self.raw.0 {
-            let is_retired = RETIRED.iter().any(|(retired, _)| retired == name);
-            if !is_retired && !SETTINGS.iter().any(|setting| setting.name == name) {
+            if !SETTINGS.iter().any(|setting| setting.name == name) {
                 self.wrong.push(format!("{}: there is no such setting", found.place));
             }
         }

@@ -61,14 +61,6 @@ impl Setting {
     }
 }
 
-/// Settings of earlier versions that have no effect any more, each with a hint. A start with them only warns.
-pub(super) const RETIRED: [(&str, &str); 4] = [
-    ("bounce_folder", "pass bounces to `usher deliveries bounce`"),
-    ("mails_at_once_per_domain", "the mail server throttles emails by domain"),
-    ("mails_per_domain_minute", "the mail server throttles emails by domain"),
-    ("rpc_timeout_seconds", "set rpc_timeout, such as 10s"),
-];
-
 const fn plain(
     expected: &'static str,
     default: &'static str,
@@ -111,7 +103,7 @@ macro_rules! settings {
         impl Reader<'_> {
             /// Reads every setting.
             pub(super) fn settings(&mut self) -> Settings {
-                Settings { process_kind: self.process_kind, warnings: self.retired(), $($name: self.one(stringify!($name), $read),)* }
+                Settings { process_kind: self.process_kind, warnings: Vec::new(), $($name: self.one(stringify!($name), $read),)* }
             }
         }
     };
