@@ -11,6 +11,7 @@ use crate::{Connection, Database, catch_up};
 /// Time between two full syncs, which compare a service's data with the originals of another service.
 pub const MAX_SYNC_INTERVAL: Duration = Duration::days(7);
 
+// Serves 0.6: the table also has the column `has_older_process`, which only that release reads.
 /// The only row, which all instances share.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "full_sync")]
@@ -22,8 +23,6 @@ pub struct Model {
     pub due_at: Option<DateTimeUtc>,
     /// The gaps in the event log at the last look.
     pub gaps: i64,
-    /// True if 0.4.0 or 0.5.0 has last seen a process without an event log. One run makes up for its lost events.
-    has_older_process: bool,
     /// The number of the current or last run.
     pub run: i64,
     /// The number of the run that follows a restore.
@@ -67,7 +66,7 @@ pub async fn read(connection: &Connection) -> Result<Model, DbErr> {
 pub async fn begin_if_due(database: &Database, source: &str, now: Time) -> Result<Model, DbErr> {
     let gaps = catch_up::gaps(database.read(), source).await?;
     let schedule = |mut row: Model| {
-        if row.gaps != gaps || row.has_older_process {
+        if row.gaps != gaps {
             row.due_at = Some(Time::UNIX_EPOCH);
         }
         if row.after_id.is_none() && row.due_at.is_some_and(|it| it <= now) {
@@ -75,7 +74,7 @@ pub async fn begin_if_due(database: &Database, source: &str, now: Time) -> Resul
             row.run += 1;
             row.after_id = Some(Uuid::nil());
         }
-        Model { gaps, has_older_process: false, ..row }
+        Model { gaps, ..row }
     };
     let stored = read(database.read()).await?;
     if schedule(stored.clone()) == stored {

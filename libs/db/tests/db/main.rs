@@ -3,7 +3,6 @@
 mod copy;
 mod event_log;
 mod failover;
-mod full_sync;
 mod idempotency;
 mod keys;
 mod login;

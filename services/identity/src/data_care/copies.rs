@@ -34,11 +34,7 @@ pub(crate) async fn export_user_ids(
         .order_by_asc(user::Column::Id)
         .limit(batch::MAX_REQUESTS as u64);
     let ids = ids.into_tuple::<Uuid>().all(identity.database.read()).await?;
-    Ok(ExportUserIdsResponse {
-        ids: ids.iter().map(Uuid::to_string).collect(),
-        // No process without the event log can run beside this one.
-        has_older_process: false,
-    })
+    Ok(ExportUserIdsResponse { ids: ids.iter().map(Uuid::to_string).collect() })
 }
 
 /// Returns where up to 100 accounts are used.
@@ -154,7 +150,7 @@ mod tests {
         let after = |id: &str| ExportUserIdsRequest { after_id: id.to_owned() };
         let all = client.export_user_ids(after(&Uuid::nil().to_string())).await;
         let all = all.unwrap().into_inner();
-        assert!(all.ids.len() == 2 && all.ids.is_sorted() && !all.has_older_process, "{all:?}");
+        assert!(all.ids.len() == 2 && all.ids.is_sorted(), "{all:?}");
         let rest = client.export_user_ids(after(&all.ids[0])).await.unwrap().into_inner();
         assert_eq!(rest.ids, all.ids[1..]);
 

@@ -32,7 +32,7 @@ pub(crate) async fn get_sign_in_status(
         require_support(identity, caller).await?;
         let conflict = find_conflict(identity.database.read(), None, email.as_str()).await?;
         let diagnoses = Vec::from_iter(conflict);
-        let status = SignInStatus { diagnoses, is_diagnosed: true, ..Default::default() };
+        let status = SignInStatus { diagnoses, ..Default::default() };
         return Ok(GetSignInStatusResponse { sign_in_status: Some(status) });
     }
     let id = Fields::only("id", parse_id(&id))?;
@@ -74,7 +74,6 @@ pub(crate) async fn get_sign_in_status(
         is_domain_removed,
         sessions: db::count(database, sessions).await?,
         diagnoses: Vec::from_iter(find_conflict(database, Some(id), &user.email).await?),
-        is_diagnosed: true,
     };
     let of_account = diagnose(identity, &user, &status).await?;
     status.diagnoses.extend(of_account);
