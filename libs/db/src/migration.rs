@@ -37,7 +37,7 @@ use crate::Engine;
 pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;
-pub use older::{Feature, has_heartbeat_of_0_5, heartbeat, is_blocked, is_upgrade_in_progress};
+pub use older::{Feature, heartbeat, is_blocked};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 

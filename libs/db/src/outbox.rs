@@ -264,16 +264,6 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
     reschedule(is_waiting.and(may_leave), now).exec(database.write()).await.map(drop)
 }
 
-/// Makes the claimed events due now whose leases would last longer than `max_lease`.
-pub async fn release_long_leases(
-    database: &Database,
-    now: Time,
-    max_lease: Duration,
-) -> Result<(), DbErr> {
-    let is_late = Column::Dead.is_null().and(Column::AvailableAt.gt(now + max_lease));
-    reschedule(is_late.and(is_claimed()), now).exec(database.write()).await.map(drop)
-}
-
 /// Tells a claimed event from a rescheduled one. It also holds for an event that has never been claimed.
 fn is_claimed() -> Expr {
     let is_first_claim = Expr::col(PLANNED_AT).is_null().and(Column::Attempts.eq(0));

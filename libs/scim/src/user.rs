@@ -226,7 +226,7 @@ impl UserChange {
     }
 }
 
-/// Reads a language or a time zone. An unusable one is dropped, because releases up to 0.3.0 accept any value.
+/// Reads a language or a time zone. An unusable one is dropped, so that it does not stop the provisioning.
 fn preference(edit: &Edit) -> Option<String> {
     edit.simple_value().and_then(json::text).ok().flatten()
 }

@@ -24,7 +24,6 @@ pub async fn list_resource_keys(
     Ok(ListResourceKeysResponse {
         resource_keys: keys.collect(),
         next_page_token: page.next_page_token,
-        is_upgrade_in_progress: db::migration::is_upgrade_in_progress(connection).await?,
     })
 }
 

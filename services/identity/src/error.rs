@@ -192,8 +192,6 @@ pub(crate) enum Error {
          directory or social provider"
     )]
     TrialRequired,
-    #[error("a running process of an older release would mishandle this; finish the upgrade first")]
-    UpgradeInProgress,
     #[error("the conflict is decided, or its cause has gone")]
     ConflictNotFound,
     #[error("this decision would not resolve the conflict; see can_be_same and can_be_different")]

@@ -20,21 +20,8 @@ use crate::{Connection, Database};
 /// A feature that the last release would mishandle. Each row says what that release would do.
 #[derive(Clone, Copy, Debug)]
 pub enum Feature {
-    /// A conflict's decision about a whole directory, which 0.5.0 would ignore. Also one that moves a SCIM record:
-    /// 0.5.0 would answer 404 to a deactivation under the record's earlier `id`.
-    ConflictDecisions,
-    /// The `scope` and `form_post` of an identity provider. 0.5.0 would send the usual request, which that refuses.
-    ProviderRequests,
-    /// A customised invitation email with the variables that name its roles apart. 0.5.0 could not fill it.
-    OfferVariables,
-    /// An organisation's default application, which 0.5.0 would leave out of its invitations.
-    DefaultApplication,
-    /// Join links. 0.5.0 would keep a link after a move, and renew its invitations after its end.
-    JoinLinks,
-    /// An application's `device_grant` and `access_from_api`. 0.5.0 would refuse those sign-ins.
-    ClientGrants,
-    /// Permissions such as `read:bills`, which 0.5.0 would ignore in `scope`, and so not narrow the token.
-    PermissionSpellings,
+    /// The change feed's opaque cursors, which 0.6.0 would refuse.
+    OpaqueCursors,
 }
 
 impl Feature {
@@ -43,13 +30,7 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::ConflictDecisions
-            | Self::ProviderRequests
-            | Self::OfferVariables
-            | Self::DefaultApplication
-            | Self::JoinLinks
-            | Self::ClientGrants
-            | Self::PermissionSpellings => Version(0, 6),
+            Self::OpaqueCursors => Version(0, 7),
         }
     }
 }
@@ -92,11 +73,6 @@ pub async fn is_blocked(connection: &Connection, feature: Feature) -> Result<boo
     has_process_before(connection, feature.first_version()).await
 }
 
-/// Returns true while a process of any earlier minor version runs.
-pub async fn is_upgrade_in_progress(connection: &Connection) -> Result<bool, DbErr> {
-    has_process_before(connection, THIS_VERSION).await
-}
-
 /// Fails while a process runs that is older than the last release.
 pub(super) async fn refuse_unsupported(connection: &Connection) -> Result<(), MigrationError> {
     if !has_process_before(connection, LAST_RELEASE).await? {
@@ -124,16 +100,6 @@ async fn has_process_before(connection: &Connection, version: Version) -> Result
         "SELECT 1 FROM ({SIGNALS}) AS signals WHERE version::numeric[] < '{{{major},{minor}}}'
         HAVING CASE WHEN bool_and(needs_pooler) THEN EXISTS ({POOLED}) ELSE count(*) > 0 END"
     );
-    let select = Statement::from_string(DbBackend::Postgres, select);
-    Ok(connection.query_one_raw(select).await?.is_some())
-}
-
-/// Returns true if a process of 0.5 has said in the last minute that it runs on these tables.
-///
-/// Unlike [`is_upgrade_in_progress`], this ignores connections, which can outlive a machine for hours.
-pub async fn has_heartbeat_of_0_5(connection: &Connection) -> Result<bool, DbErr> {
-    let select =
-        "SELECT 1 FROM heartbeat_0_5 WHERE last_value > extract(epoch FROM clock_timestamp()) - 60";
     let select = Statement::from_string(DbBackend::Postgres, select);
     Ok(connection.query_one_raw(select).await?.is_some())
 }

@@ -85,7 +85,6 @@ impl From<Error> for Status {
             Error::DirectoryRequired | Error::NoOwnWayIn | Error::DirectoryAddressRequired => {
                 DirectoryRequired
             }
-            Error::UpgradeInProgress => UpgradeInProgress,
             Error::DirectoryIsDraft => DirectoryIsDraft,
             Error::TrialRequired => TrialRequired,
             Error::ConflictNotFound => ConflictNotFound,

@@ -21,10 +21,6 @@ const APPLICATION_ROLES: Variable = optional("application_roles", Kind::Line);
 const ORGANISATION_ROLES: Variable = optional("organisation_roles", Kind::Line);
 const ROLES_APPLYING_BELOW: Variable = optional("roles_applying_below", Kind::Line);
 
-/// The variables that the last release does not know.
-pub(crate) const NEW_VARIABLES: [Variable; 3] =
-    [APPLICATION_ROLES, ORGANISATION_ROLES, ROLES_APPLYING_BELOW];
-
 const INVITATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
     required("roles", Kind::Line),

@@ -463,24 +463,3 @@ async fn only_successful_changes_are_published_with_their_author(test_infra: Tes
         assert_eq!(events, [expected]);
     }
 }
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_new_variable_waits_for_the_upgrade() {
-    use sea_orm::ConnectionTrait as _;
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let tree = Tree::grow(&fixture);
-    for (age_seconds, subject, is_saved) in [
-        (0, "As {{ application_roles }}", false),
-        (0, "{{ roles }}", true),
-        (120, "As {{ application_roles }}", true),
-    ] {
-        let seen = format!(
-            "SELECT setval('heartbeat_0_5', extract(epoch FROM now())::bigint - {age_seconds})"
-        );
-        fixture.notification.database.write().execute_unprepared(&seen).await.unwrap();
-        let place = at(tree.path[usize::from(age_seconds == 0)]);
-        let saved = tree.operator.templates().update_template(place.update(&source(subject))).await;
-        assert_eq!(saved.is_ok(), is_saved, "{subject} after {age_seconds} s: {saved:?}");
-    }
-}

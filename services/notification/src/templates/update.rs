@@ -1,13 +1,10 @@
 use api::notification::v1::{UpdateTemplateRequest, UpdateTemplateResponse};
-use db::migration::{Feature, is_blocked};
 use kernel::Fields;
 use service::Caller;
 
 use super::{check_etag, parse_key, publish, to_api};
 use crate::{
     Notification,
-    domain::template_variables::NEW_VARIABLES,
-    engine::violation::Violation,
     entity::template::{self, NewVersion},
     error::Error,
     rights,
@@ -39,13 +36,6 @@ pub(crate) async fn update_template(
     let source = source.replace("\r\n", "\n");
     for violation in notification.engine.check(key.template, &key.language, &source) {
         fields.reject("source", violation);
-    }
-    if let Some(new) = NEW_VARIABLES.iter().find(|variable| source.contains(variable.name))
-        && is_blocked(notification.database.read(), Feature::OfferVariables).await?
-    {
-        let line = source.lines().take_while(|line| !line.contains(new.name)).count() + 1;
-        let message = format!("`{}` can be used once the upgrade is finished", new.name);
-        fields.reject("source", Violation { line, message });
     }
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));

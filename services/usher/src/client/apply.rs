@@ -179,12 +179,6 @@ impl Applier {
             plan.print(out).map_err(|error| anyhow!("the plan cannot be printed: {error}"))?;
         }
         plan.warn();
-        if remote.is_upgrade_in_progress && plan.has_changes() {
-            eprintln!(
-                "usher: warning: a process of an earlier release still runs. Until it has stopped, \
-                 steps that use new features fail with UPGRADE_IN_PROGRESS"
-            );
-        }
         if !is_dry_run {
             remote.reconcile(file, &mut plan, keeps_going).await?;
         }

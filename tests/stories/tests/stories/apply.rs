@@ -5,7 +5,6 @@ mod attributes;
 mod bookings;
 mod client_id;
 mod social_providers;
-mod upgrade;
 mod workloads;
 
 mod later_runs;

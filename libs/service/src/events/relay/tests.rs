@@ -138,7 +138,7 @@ async fn a_holder_survives_the_loss_of_its_lease() {
     };
     assert_eq!(wait_after_claim(LEASE * 2).await, lease(), "the database was away");
 
-    // 0.5.0 starts, and releases every lease. Then either relay may claim the event.
+    // The lease is lost, so either relay may claim the event.
     outbox::release(&database, clock.now()).await.unwrap();
     assert_eq!(wait_after_claim(LEASE / 60).await, lease());
     outbox::release(&database, clock.now()).await.unwrap();

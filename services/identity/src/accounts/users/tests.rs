@@ -141,7 +141,7 @@ async fn an_outdated_etag_changes_no_user(test_infra: TestInfra) {
     let change = "UPDATE users SET locale = 'fr'";
     fixture.database.write().execute_unprepared(change).await.unwrap();
     assert_eq!(reason(rename(&renamed, "Eve").await), "ETAG_MISMATCH");
-    // Old clients send the user back with the fields that they do not know.
+    // The user's own etag is no precondition.
     assert_eq!(reason(update(&person, renamed, &["display_name"], "").await), "OK");
 }
 

@@ -113,7 +113,7 @@ pub(crate) async fn update(
         Some(verified) => lock_own(&tx, caller, verified, now).await?,
         None => user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?,
     };
-    // Not `user.etag`: clients of 0.2.0 send it back as an unknown field, without meaning a precondition.
+    // Not `user.etag`: a caller may send back the user that it has read, without meaning a precondition.
     if !etag::matches(&etag, &before.etag()) {
         return Err(Error::EtagMismatch);
     }

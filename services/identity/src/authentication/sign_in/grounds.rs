@@ -29,7 +29,7 @@ pub(super) async fn require_link(identity: &Identity, challenge: &Challenge) -> 
     let Challenge { row, progress, .. } = challenge;
     let encrypted = match &progress.enrolment_link {
         Some(EnrolmentLink::Encrypted(encrypted)) => encrypted,
-        // Releases up to 0.5.0 store no link, and drop it when they save a step.
+        // Releases up to 0.5.0 store no link.
         None if progress.may_rest_on_link() => return Err(Error::ChallengeInvalid),
         Some(EnrolmentLink::Unneeded) | None => return Ok(()),
     };

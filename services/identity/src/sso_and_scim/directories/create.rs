@@ -11,9 +11,7 @@ use sea_orm::{
 use service::Caller;
 
 use super::{
-    MAX_DIRECTORIES, describe, index,
-    provider::Client,
-    publish_change,
+    MAX_DIRECTORIES, describe, index, publish_change,
     settings::{CHANGEABLE, Settings, parse_issuer},
 };
 use crate::{
@@ -93,7 +91,6 @@ fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<
 }
 
 async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Result<(), Error> {
-    Client::from(&settings.row).require_upgrade(tx, None).await?;
     // There is one owner, so this lock lets one call count at a time.
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
     owner.lock(LockType::Update).one(&**tx).await?;

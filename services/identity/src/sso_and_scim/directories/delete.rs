@@ -42,7 +42,7 @@ pub(crate) async fn delete(
     db::resource_keys::release(&tx, id).await?;
     row.version += 1;
     publish_change(identity, &tx, caller, &row, &[], Vec::new()).await?;
-    // A draft has no sign-ins, search or health checks, and other services do not know it. That holds in 0.5.0 too.
+    // A draft has no sign-ins, search or health checks, and other services do not know it.
     let deleted = directory::Model {
         is_deleted: true,
         draft_domains: "deleted.invalid".to_owned(),

@@ -54,7 +54,6 @@ pub(crate) async fn update(
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    Client::from(&*row).require_upgrade(&tx, Some(Client::from(&before))).await?;
     if row.is_draft() {
         row.draft_domains = settings.domains.join(" ");
         row.has_passed_trial &= tried_settings(row) == tried_settings(&before)

@@ -2,10 +2,7 @@ use api::identity::v1::{
     ConflictDecision, DirectoryConflictKind as Kind, ResolveDirectoryConflictRequest,
     ResolveDirectoryConflictResponse, UserChange,
 };
-use db::{
-    Connection,
-    migration::{Feature, is_blocked},
-};
+use db::Connection;
 use kernel::{EmailAddress, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{
     ActiveModelTrait as _, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _,
@@ -54,11 +51,6 @@ pub(crate) async fn resolve(
     let account = account.ok_or(Error::ConflictNotFound)?;
     let effect = effect_of(database, &found, &account, decision).await?;
 
-    if matches!(effect, Effect::ChangeDirectory | Effect::TakeRecord(_))
-        && is_blocked(database, Feature::ConflictDecisions).await?
-    {
-        return Err(Error::UpgradeInProgress);
-    }
     if effect == Effect::Deactivate {
         let deactivated =
             scim_provisioning::people::deactivate(identity, directory_id, account_id).await;

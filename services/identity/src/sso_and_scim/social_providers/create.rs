@@ -21,7 +21,6 @@ use crate::{
     },
     error::Error,
     foundation::{idempotency::request_key, permissions::require_operator},
-    sso_and_scim::directories::provider::Client,
 };
 
 /// Social providers of the platform.
@@ -64,7 +63,6 @@ pub(crate) async fn create(
     if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
         return Ok(first);
     }
-    Client::from(&row).require_upgrade(&tx, None).await?;
     // There is one owner, so this lock lets one call count at a time.
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
     owner.lock(LockType::Update).one(&*tx).await?;

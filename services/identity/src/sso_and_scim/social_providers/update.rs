@@ -40,7 +40,6 @@ pub(crate) async fn update(
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    Client::from(&row).require_upgrade(&tx, Some(Client::from(&before))).await?;
     if row.is_draft {
         row.has_sent_token &= row.client_id == before.client_id
             && row.client_secret == before.client_secret

@@ -40,8 +40,6 @@ pub(super) struct Remote {
     pub protected: BTreeSet<String>,
     /// The identifiers of service accounts by `name`, and of directories by `issuer`. A plan lists each kind once.
     pub taken: BTreeMap<&'static str, BTreeMap<String, String>>,
-    /// True if a process of an earlier release was running when the keys were read.
-    pub is_upgrade_in_progress: bool,
 }
 
 /// Returns true if a service has refused a call with one of these codes.
@@ -75,7 +73,6 @@ impl Remote {
             users: BTreeMap::new(),
             protected: BTreeSet::new(),
             taken: BTreeMap::new(),
-            is_upgrade_in_progress: false,
         }
     }
 
@@ -118,7 +115,6 @@ impl Remote {
             loop {
                 let request = ListResourceKeysRequest { page_size: 100, page_token };
                 let page = self.keys(kind).await?.list_resource_keys(request).await?.into_inner();
-                self.is_upgrade_in_progress = page.is_upgrade_in_progress;
                 let protected = page.resource_keys.iter().filter(|it| it.protected);
                 self.protected.extend(protected.map(|it| it.resource_id.clone()));
                 let keys = page.resource_keys.into_iter();

@@ -300,6 +300,6 @@ async fn it_needs_the_secret_key_and_no_process_before_the_last_release() {
     assert!(refusal(&import, &[]).await.contains("cannot run beside this version"));
     assert_eq!(site.user("ada@example.com").await, Value::Null);
 
-    rename("0.5.0").await;
+    rename(env!("CARGO_PKG_VERSION")).await;
     site.run(&[]).await;
 }

@@ -1,15 +1,10 @@
 use api::identity::v1::SocialProviderPreset as Preset;
-use db::{
-    Connection,
-    migration::{Feature, is_blocked},
-};
 use kernel::{Malformed, Time, Uuid};
 
 use crate::{
     Identity,
     domain::issuer::{IssuerKind, tenant_issuer},
     entity::{directory, social_provider},
-    error::Error,
 };
 
 /// Usher's client at a directory or a social provider: all that the protocol and the health checks need of either.
@@ -44,20 +39,6 @@ impl<'a> Client<'a> {
     /// Returns true if both ask for the same scopes and response mode.
     pub(crate) fn has_request_of(self, other: Client<'_>) -> bool {
         self.scope == other.scope && self.uses_form_post == other.uses_form_post
-    }
-
-    /// Refuses a new request other than the default, while the last release runs.
-    pub(crate) async fn require_upgrade(
-        self,
-        connection: &Connection,
-        before: Option<Client<'_>>,
-    ) -> Result<(), Error> {
-        let is_default = self.scope.is_empty() && !self.uses_form_post;
-        let is_new = !before.is_some_and(|before| self.has_request_of(before));
-        if is_new && !is_default && is_blocked(connection, Feature::ProviderRequests).await? {
-            return Err(Error::UpgradeInProgress);
-        }
-        Ok(())
     }
 
     /// Returns the URL to which the provider sends people back. Each has its own, so no answer passes for another's.

@@ -264,19 +264,6 @@ async fn a_session_connects_only_the_person_whom_scim_has_sent(test_infra: TestI
     assert_eq!(connect().await.user.unwrap().id, id);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_decision_for_the_whole_directory_waits_for_the_upgrade() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    scene.create(user(BOB, ANN)).await;
-    assert_eq!(account_of(&scene, vouched(ALAN, BOB)).await, None);
-    for (age_seconds, expected) in [(0, "UPGRADE_IN_PROGRESS"), (120, "OK")] {
-        let seen_at = format!("extract(epoch FROM now())::bigint - {age_seconds}");
-        scene.execute(&format!("SELECT setval('heartbeat_0_5', {seen_at})")).await;
-        assert_eq!(scene.resolve(SeparateIdentifiers).await, expected);
-    }
-}
-
 async fn new_identifiers_spare_a_reactivated_leaver_and_a_restated_one(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ada = scene.employ(STAFF.0, &okta(1), &okta(1)).await;

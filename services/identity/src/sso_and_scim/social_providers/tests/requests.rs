@@ -78,31 +78,3 @@ async fn a_request_keeps_its_defaults_until_they_are_changed() {
         SocialProvider { scope: "email,name".to_owned(), etag: String::new(), ..provider };
     assert_eq!(violations(update(&owner, with_comma, "scope").await), ["social_provider.scope"]);
 }
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn another_request_waits_for_the_upgrade() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let owner = fixture.owner().await;
-    let (_, stored) = fixture.with_social_provider(Preset::Unspecified).await;
-    let (_, directory) = fixture.with_directory(false).await;
-    let (_, settings) = fixture.mock_social_provider(Preset::Unspecified).await;
-    for (age_seconds, expected) in [(0, "UPGRADE_IN_PROGRESS"), (120, "OK")] {
-        let seen = format!(
-            "SELECT setval('heartbeat_0_5', extract(epoch FROM now())::bigint - {age_seconds})"
-        );
-        fixture.database.write().execute_unprepared(&seen).await.unwrap();
-        let with_form = SocialProvider { form_post: true, ..settings.clone() };
-        assert_eq!(reason(create(&owner, with_form, false).await), expected);
-        let with_scope =
-            SocialProvider { scope: "email".to_owned(), etag: String::new(), ..stored.clone() };
-        update(&owner, with_scope.clone(), "display_name").await.unwrap();
-        assert_eq!(reason(update(&owner, with_scope, "scope").await), expected);
-        let request = UpdateDirectoryRequest {
-            directory: Some(Directory { form_post: true, ..directory.clone() }),
-            update_mask: Some(FieldMask { paths: vec!["form_post".to_owned()] }),
-            validate_only: false,
-        };
-        assert_eq!(reason(owner.directories().update_directory(request).await), expected);
-    }
-}
