@@ -88,7 +88,6 @@ impl TestService {
             failing_id: Arc::default(),
             purged: Arc::default(),
             used_applications: Arc::default(),
-            omits_doubts: Default::default(),
             is_misrouted: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))

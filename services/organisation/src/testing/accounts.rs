@@ -41,7 +41,6 @@ pub(super) struct Accounts {
     pub used_applications: Arc<Mutex<HashMap<String, Vec<String>>>>,
     /// True if the RPCs that call [`Self::require_routed`] answer `UNIMPLEMENTED`, as a wrong URL does.
     pub is_misrouted: Arc<AtomicBool>,
-    pub omits_doubts: Arc<AtomicBool>,
 }
 
 impl Accounts {
@@ -102,8 +101,7 @@ impl UserService for Accounts {
         let users = self.users.lock().unwrap();
         let user = users.values().find(|user| user.id == id).cloned();
         let user = user.ok_or_else(|| Status::not_found("no such user"))?;
-        let is_email_in_doubt = (show_email_doubt && !self.omits_doubts.load(Ordering::SeqCst))
-            .then_some(user.email_given_up);
+        let is_email_in_doubt = show_email_doubt.then_some(user.email_given_up);
         Ok(Response::new(GetUserResponse { user: Some(user), is_email_in_doubt }))
     }
 
@@ -216,7 +214,7 @@ impl copy_service_server::CopyService for Accounts {
         ids.retain(|id| *id > request.get_ref().after_id);
         ids.sort();
         ids.truncate(100);
-        Ok(Response::new(ExportUserIdsResponse { ids, ..Default::default() }))
+        Ok(Response::new(ExportUserIdsResponse { ids }))
     }
 
     async fn export_directories(
@@ -317,11 +315,6 @@ impl super::TestService {
     /// Marks the address of an account as one that SCIM has given up.
     pub(crate) fn give_up_address(&self, email: &str) {
         self.accounts.users.lock().unwrap().get_mut(email).unwrap().email_given_up = true;
-    }
-
-    /// Makes `GetUser` leave out `is_email_in_doubt`, as releases up to 0.5.0 do.
-    pub(crate) fn omit_doubts(&self) {
-        self.accounts.omits_doubts.store(true, Ordering::SeqCst);
     }
 
     /// Makes `GetUser` fail for this user alone.

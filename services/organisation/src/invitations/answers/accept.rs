@@ -83,7 +83,7 @@ pub(crate) async fn accept(
     };
     call.set_organisation(accepted.organisation_id);
     join_links::expire_if_full(&change, accepted.join_link_id).await?;
-    require_mailbox(service, &change, &accepted, &link_token, account.as_ref()).await?;
+    require_mailbox(service, &accepted, &link_token, account.as_ref())?;
     // Lock the inviter's rights, so that the inviter cannot be demoted between the check and the commit.
     let inviter =
         membership::lock_rights(&change, accepted.inviter_id, accepted.organisation_id, change.now)

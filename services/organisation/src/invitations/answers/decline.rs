@@ -44,7 +44,7 @@ pub(crate) async fn decline(
             return Err(Error::NotPending(state));
         }
     } else {
-        require_mailbox(service, &change, &found, &link_token, Some(&account)).await?;
+        require_mailbox(service, &found, &link_token, Some(&account))?;
         call.set_organisation(found.organisation_id);
     }
     change

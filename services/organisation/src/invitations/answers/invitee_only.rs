@@ -5,7 +5,7 @@ use kernel::Sealed;
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::{directory, invitation},
+    entity::invitation,
     error::Error,
     foundation::{call::Call, change::Change},
     members::memberships::accounts::Account,
@@ -36,9 +36,8 @@ pub(super) fn is_link(service: &Organisations, link_token: &str, row: &invitatio
 /// Refuses an answer without the invitation's link, unless the invited mailbox is known to be the account's.
 ///
 /// `account` is `None` if the invitation had this link, or did not wait for an answer, when the call began.
-pub(super) async fn require_mailbox(
+pub(super) fn require_mailbox(
     service: &Organisations,
-    connection: &db::Connection,
     found: &invitation::Model,
     link_token: &str,
     account: Option<&Account>,
@@ -48,15 +47,5 @@ pub(super) async fn require_mailbox(
     }
     let account = account.filter(|account| account.email == found.email && !found.needs_link);
     let account = account.ok_or(Error::LinkRequired)?;
-    let is_in_doubt = match account.is_email_in_doubt {
-        Some(is_in_doubt) => is_in_doubt,
-        // An older identity service does not say. Every doubt comes from a directory, so all their people need the link.
-        None => {
-            let domain = account.email.rsplit('@').next().unwrap_or_default();
-            account.is_linked
-                || account.is_provisioned
-                || directory::has_domain(connection, domain).await?
-        }
-    };
-    if is_in_doubt { Err(Error::LinkRequired) } else { Ok(()) }
+    if account.is_email_in_doubt == Some(false) { Ok(()) } else { Err(Error::LinkRequired) }
 }

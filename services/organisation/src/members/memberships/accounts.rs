@@ -18,9 +18,8 @@ pub(crate) struct Account {
     pub given_name: String,
     pub family_name: String,
     pub is_email_unverified: bool,
-    /// True if the mailbox may be somebody else's. `None` if the identity service does not say.
+    /// True if the mailbox may be somebody else's. `None` unless [`account_of_invitee`] has asked.
     pub is_email_in_doubt: Option<bool>,
-    pub is_provisioned: bool,
     /// The organisation that a service account was made for.
     pub made_for: String,
     /// True for a service account that a root's owner has made.
@@ -83,7 +82,6 @@ async fn get_user(service: &Organisations, request: GetUserRequest) -> Result<Ac
             email: user.email,
             is_email_unverified: user.email_unverified,
             is_email_in_doubt,
-            is_provisioned: !user.provisioned_by_id.is_empty(),
             display_name: user.display_name,
             given_name: user.given_name,
             family_name: user.family_name,

@@ -13,7 +13,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     only_the_link_answers_for_a_former_or_doubtful_address,
     #[long_on_postgres]
-    an_identity_service_that_does_not_say_admits_nobody_of_a_directory,
+    an_account_that_cannot_be_read_accepts_nothing,
     #[long_on_postgres]
     require_sso_checks_the_present_address_at_acceptance_and_approval,
     require_sso_binds_the_address_while_the_membership_lasts,
@@ -80,19 +80,9 @@ async fn the_own_list_lacks_an_invitation_to_a_former_address(test_infra: TestIn
     }
 }
 
-async fn an_identity_service_that_does_not_say_admits_nobody_of_a_directory(test_infra: TestInfra) {
-    let fixture = with_directory(test_infra).await;
+async fn an_account_that_cannot_be_read_accepts_nothing(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    fixture.omit_doubts();
-    let linked = fixture.person("linked@old.example");
-    fixture.change_account(&linked, |user| user.directory_id = Uuid::max().to_string());
-    let provisioned = fixture.person("provisioned@old.example");
-    fixture.change_account(&provisioned, |user| user.provisioned_by_id = Uuid::max().to_string());
-    for invitee in [fixture.person(WORK), linked, provisioned] {
-        let id = invite(&owner, &root, &invitee.email, &[]).await.unwrap().id;
-        assert_eq!(reason(accept(&invitee, &id).await), "INVITEE_REQUIRED");
-    }
-
     let outsider = fixture.person(HOME);
     let id = invite(&owner, &root, HOME, &[]).await.unwrap().id;
     fixture.fail_reading(outsider.id);
