@@ -11,7 +11,7 @@
 //!
 //! 1. The row of the idempotent request, of the inbox, or of the [`deferred`] settlement.
 //! 2. The directory, the invitation import, the join link, or the access review.
-//! 3. The shape of trees (`lock_trees`, `lock_trees_shared`): the platform's row, then a row for each root.
+//! 3. The shape of trees (`lock_trees`, `lock_trees_shared`): a row for each root.
 //! 4. The roles of the root (`lock_roles`).
 //! 5. Invitations ([`settlement::lock_offered`]), then their rows in the mail queue.
 //! 6. The copies of people.

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     applications::bookings::tests::{book, create_limited},
     entity::organisation::PLATFORM,
-    testing::{reason, violations},
+    testing::violations,
     tree::organisations::tests::locks::{behind, hold, release},
 };
 

@@ -8,7 +8,7 @@ use super::{accept, application, create, invite, invite_with, request_for};
 use crate::{
     applications::{
         bookings::tests::{book, cancel, limited},
-        tests::{create as create_application, new},
+        tests::create as create_application,
     },
     testing::{Account, TestService, reason, violations},
     tree::organisations::tests::{move_organisation, preview},

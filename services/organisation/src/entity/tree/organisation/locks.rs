@@ -80,9 +80,6 @@ async fn lock_roots(
     organisations: &[Uuid],
     lock: LockType,
 ) -> Result<(), DbErr> {
-    // The previous release locks all trees by this row alone while it sees a much older process, even one that
-    // refuses to start. This weakest lock conflicts with nothing else.
-    Entity::find_by_id(PLATFORM).lock(LockType::KeyShare).one(&**tx).await?;
     if organisations.iter().all(|id| *id == PLATFORM) {
         return Ok(());
     }

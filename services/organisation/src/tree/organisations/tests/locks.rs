@@ -12,9 +12,6 @@ use crate::{
     testing::{Account, TestService, reason},
 };
 
-/// The lock of all trees, which the previous release can still take.
-const ALL_TREES: &str = "SELECT FROM organisations WHERE parent_id IS NULL FOR UPDATE";
-
 /// Runs statements in a transaction that stays open.
 pub(crate) async fn hold(fixture: &TestService, statements: &str) -> Transaction {
     let tx = testkit::begin_blocking(&fixture.service.database).await;
@@ -114,7 +111,8 @@ async fn a_caller_without_rights_is_refused_before_any_lock() {
         update_mask: Some(prost_types::FieldMask { paths: vec!["external_id".to_owned()] }),
         ..Default::default()
     };
-    let _held = hold(&fixture, ALL_TREES).await;
+    let _held =
+        hold(&fixture, "SELECT FROM organisation_ancestors WHERE distance = 1 FOR UPDATE").await;
 
     assert_eq!(delete_role(&stranger, &role.id).await, "ROLE_NOT_FOUND");
     let answers = [
@@ -200,20 +198,6 @@ async fn deleting_a_role_of_an_application_locks_its_whole_tree() {
     lock_trees_shared(&held, &[north.parse().unwrap()]).await.unwrap();
     let (deleted, ()) = tokio::join!(delete_role(&owner, &role.id), release(&fixture, 1, held));
     assert_eq!(deleted, "OK");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn the_previous_releases_lock_of_all_trees_holds_both_ways() {
-    let (fixture, owner, north, _) = deep(TestInfra::postgres().await).await;
-    let tx = testkit::begin_blocking(&fixture.service.database).await;
-    lock_trees(&tx, &[north.parse().unwrap()]).await.unwrap();
-    assert!(would_wait(&fixture, ALL_TREES).await);
-    tx.commit().await.unwrap();
-
-    let held = hold(&fixture, ALL_TREES).await;
-    let (created, ()) = tokio::join!(create(&owner, &north), release(&fixture, 1, held));
-    assert_eq!(created, "OK");
 }
 
 #[tokio::test(flavor = "multi_thread")]
