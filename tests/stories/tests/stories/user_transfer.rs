@@ -90,7 +90,7 @@ impl Site {
         let status = process.exit().await;
         let output = process.stdout();
         let errors = process.stderr();
-        assert!(output.contains(" rows: "), "{output}{errors}");
+        assert!(output.contains(" created, "), "{output}{errors}");
         assert_eq!(status.success(), output.contains(" 0 refused"), "{output}{errors}");
         assert!(!output.contains("saltsalt") && !output.contains(TOTP), "{output}");
         output
