@@ -39,15 +39,13 @@ use gateway_web::{
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/organisations/{id}/organisations", get_post(below::list, below::create))
-        // The path of the same page in earlier releases.
-        .route("/organisations/{id}/settings/organisations", get_post(below::list, below::create))
         .merge(requests::routes())
         .merge(console(console_routes()))
 }
 
 fn console_routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}", get_post(overview::open, members::change::change))
+        .route("/organisations/{id}", get(overview::open))
         .route("/organisations/{id}/members", get_post(members::list, members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get_post(member::show, member::change))

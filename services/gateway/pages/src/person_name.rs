@@ -94,10 +94,7 @@ pub(crate) async fn save(
 ) -> Result<(), Status> {
     let PersonName { display_name, given_name, family_name } = TypedName::read(form).for_request();
     let user = User { display_name, given_name, family_name, ..user };
-    // The form of an earlier version has only the display name, and must not clear the parts.
-    let has_parts = form.texts("given_name").chain(form.texts("family_name")).next().is_some();
-    let names: &[&str] =
-        if has_parts { &["display_name", "given_name", "family_name"] } else { &["display_name"] };
+    let names = ["display_name", "given_name", "family_name"];
     let paths = names.iter().chain(paths).map(|it| (*it).to_owned()).collect();
     let request = UpdateUserRequest {
         user: Some(user),

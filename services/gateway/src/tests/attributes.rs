@@ -82,19 +82,14 @@ async fn a_tenant_only_reads_the_platforms_attributes() {
 }
 
 #[tokio::test]
-async fn an_applications_form_sends_its_keys_only_if_changed() {
+async fn an_applications_form_sets_and_clears_its_keys() {
     let double = Double::start().await;
-    for (form, expected) in [
-        ("display_name=Shop", None),
-        ("shown_attribute_keys=a&attribute_keys=a", None),
-        ("shown_attribute_keys=a&attribute_keys=", Some(0)),
-        ("attribute_keys=a%0D%0Ab", Some(2)),
-    ] {
+    for (form, expected) in [("attribute_keys=", 0), ("attribute_keys=a%0D%0Ab", 2)] {
         submit_signed_in(&double.gateway, "/organisations/o1/applications/a1/settings", form).await;
         let request = double.last_request::<UpdateApplicationRequest>();
         let is_sent = request.update_mask.unwrap().paths.contains(&"attribute_keys".to_owned());
         let keys = request.application.unwrap().attribute_keys;
-        assert_eq!(is_sent.then_some(keys.len()), expected, "{form}");
+        assert_eq!(is_sent.then_some(keys.len()), Some(expected), "{form}");
     }
 }
 

@@ -63,7 +63,7 @@ async fn a_draft_has_no_provisioning_and_is_activated_after_its_trial() {
     ] {
         submit_signed_in(&double.gateway, PAGE, form).await;
         let mask = double.last_request::<UpdateDirectoryRequest>().update_mask.unwrap();
-        assert_eq!(&mask.paths[10..], added, "{form}");
+        assert_eq!(&mask.paths[13..], added, "{form}");
     }
     double.change_directory(|it| it.has_passed_trial = true);
     open(&double, PAGE).await.says("value=\"activate\"");
@@ -82,13 +82,15 @@ async fn the_owner_is_warned_of_a_secret_and_changes_its_date() {
     }
     double.change_directory(|it| it.is_secret_refused = true);
     open(&double, "/").await.says("refuses the client secret");
-    for (date, is_sent) in [("2030-09-01", false), ("2031-09-01", true), ("", true)] {
-        let form = format!("stored_expiry=2030-09-01&client_secret_expires_on={date}");
+    for date in ["2031-09-01", ""] {
+        let form = format!("client_secret_expires_on={date}");
         submit_signed_in(&double.gateway, PAGE, &form).await;
         let request = double.last_request::<UpdateDirectoryRequest>();
         assert_eq!(request.directory.unwrap().client_secret_expires_on, date);
         let paths = request.update_mask.unwrap().paths;
-        assert_eq!(paths.iter().any(|it| it == "client_secret_expires_on"), is_sent);
+        for field in ["client_secret_expires_on", "scope", "form_post"] {
+            assert!(paths.iter().any(|path| path == field), "{field} can be cleared");
+        }
     }
 }
 

@@ -31,18 +31,6 @@ async fn the_form_has_a_request_id_the_default_role_and_what_each_role_allows() 
 }
 
 #[tokio::test]
-async fn choosing_roles_needs_an_application() {
-    let double = Double::start().await;
-    let form = "for_application=choose&application=";
-    let page = submit_signed_in(&double.gateway, "/invite/o1", form).await;
-    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    page.says("Choose an application");
-    submit_signed_in(&double.gateway, "/invite/o1", &format!("{form}a1"))
-        .await
-        .is_page(StatusCode::OK);
-}
-
-#[tokio::test]
 async fn one_person_is_invited_with_everything_that_was_typed() {
     let double = Double::start().await;
     let answer = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;

@@ -33,7 +33,7 @@ async fn the_page_says_who_resumes_the_holder_of_a_reserved_role() {
 #[tokio::test]
 async fn the_list_counts_people_and_keeps_its_filter_on_the_next_page() {
     let double = Double::start().await;
-    let path = "/organisations/o1?query=ada&role=teacher&state=invited";
+    let path = "/organisations/o1/members?query=ada&role=teacher&state=invited";
     let page = browse_signed_in(&double.gateway, path).await;
     page.is_page(StatusCode::OK);
     page.says("12 people");

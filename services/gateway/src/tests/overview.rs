@@ -87,7 +87,7 @@ async fn the_overview_of_a_group_begins_with_its_sub_organisations() {
 }
 
 #[tokio::test]
-async fn the_overview_leaves_released_pages_at_its_path() {
+async fn only_a_reader_of_a_tenants_members_gets_the_overview() {
     let double = Double::start().await;
     let is_overview = async |path: &str| {
         let page = browse_signed_in(&double.gateway, path).await;
@@ -96,9 +96,6 @@ async fn the_overview_leaves_released_pages_at_its_path() {
     };
     double.permissions_are(&READS);
     assert!(is_overview(&format!("{PATH}?saved=1")).await);
-    for parameter in ["query=", "role=user", "state=invited", "page_token=p"] {
-        assert!(!is_overview(&format!("{PATH}?{parameter}")).await, "{parameter}");
-    }
     assert!(!is_overview(&format!("/organisations/{}", kernel::Uuid::nil())).await);
     double.permissions_are(&READS[..1]);
     assert!(!is_overview(PATH).await);

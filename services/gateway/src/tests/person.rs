@@ -331,7 +331,7 @@ async fn a_manager_corrects_a_name() {
     let request = double.last_request::<UpdateUserRequest>();
     let user = request.user.unwrap();
     assert_eq!((&*user.id, &*user.display_name), ("u2", "Tom Adeyemi"));
-    assert_eq!(request.update_mask.unwrap().paths, ["display_name"]);
+    assert_eq!(request.update_mask.unwrap().paths, ["display_name", "given_name", "family_name"]);
     let wrong = kernel::Fields::rejected("user.display_name", "expected a name");
     double.refuse("UpdateUser", service::invalid(&wrong));
     let page = submit_signed_in(&double.gateway, ACCOUNT, form).await;

@@ -163,15 +163,13 @@ async fn the_secret_of_a_new_application_is_shown_once() {
         assert_eq!(request.for_organisations_below, Some(is_below));
         assert_eq!(request.organisation_needed, is_below);
     }
-    // The form of an earlier version has a field for each setting.
-    let more = "&public=1&open=1&organisation_needed=1&for_organisations_below=no\
+    let more = "&public=1&open=1\
                 &logout_urls=https://a.example/bye\
                 &initiate_login_url=https://a.example/login\
                 &backchannel_logout_url=https://a.example/out";
     submit_signed_in(&double.gateway, path, &format!("{form}{more}")).await;
     let request = double.last_request::<CreateApplicationRequest>();
-    assert!(request.public && request.open && request.organisation_needed);
-    assert_eq!(request.for_organisations_below, Some(false));
+    assert!(request.public && request.open);
     assert_eq!(request.logout_urls, ["https://a.example/bye"]);
     assert_eq!(request.initiate_login_url, "https://a.example/login");
     assert_eq!(request.backchannel_logout_url, "https://a.example/out");
@@ -324,7 +322,7 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
     browse_signed_in(&double.gateway, path).await.does_not_say("name=\"give\"");
     let page = browse_signed_in(&double.gateway, &format!("{path}?query=ada")).await;
     page.says("name=\"give\" value=\"u1\"");
-    let answer = submit_signed_in(&double.gateway, path, "give=u1&query=ada").await;
+    let answer = submit_signed_in(&double.gateway, path, "give=u1").await;
     let member = format!("{path}/members/u1");
     assert_eq!(answer.header("location"), member);
     assert_eq!(double.last_request::<GrantApplicationAccessRequest>().user_id, "u1");
@@ -388,10 +386,6 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     let role = format!("{path}/r1");
     browse_signed_in(&double.gateway, &role).await.says("name=\"etag\" value=\"3\"");
     let form = "display_name=Chief&etag=3&invitable=1&permissions=people.fly";
-    // The form of an earlier version does not have this field.
-    submit_signed_in(&double.gateway, &role, form).await;
-    let mask = double.last_request::<UpdateRoleRequest>().update_mask.unwrap();
-    assert_eq!(mask.paths, ["display_name", "permissions", "invitable"]);
     submit_signed_in(&double.gateway, &role, &format!("{form}&given_below=no")).await;
     let request = double.last_request::<UpdateRoleRequest>();
     assert!(request.update_mask.unwrap().paths.contains(&"given_below".to_owned()));
@@ -399,8 +393,8 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     assert_eq!(request.given_below, Some(false));
     assert_eq!((&*request.display_name, &*request.etag, request.invitable), ("Chief", "3", true));
     assert_eq!(request.permissions, ["people.fly"]);
-    for (field, is_marked) in [("applies_below", true), ("applied_below", false)] {
-        submit_signed_in(&double.gateway, &role, &format!("{form}&{field}=1")).await;
+    for (field, is_marked) in [("&applies_below=1", true), ("", false)] {
+        submit_signed_in(&double.gateway, &role, &format!("{form}{field}")).await;
         let request = double.last_request::<UpdateRoleRequest>();
         assert!(request.update_mask.unwrap().paths.contains(&"applies_below".to_owned()));
         assert_eq!(request.role.unwrap().applies_below, is_marked);

@@ -33,11 +33,11 @@ async fn the_settings_show_only_what_the_person_may_change() {
     for hidden in ["settings/invitations", "settings/move", "name=\"display_name\"", "archive"] {
         page.does_not_say(hidden);
     }
-    let below = format!("{SETTINGS}/organisations");
-    browse_signed_in(&double.gateway, &below).await.says("name=\"display_name\"");
+    let below = "/organisations/o1/organisations";
+    browse_signed_in(&double.gateway, below).await.says("name=\"display_name\"");
     double.permissions_are(&["organisations.read", "organisations.archive"]);
     browse_signed_in(&double.gateway, SETTINGS).await.says("value=\"archive\"");
-    browse_signed_in(&double.gateway, &below).await.does_not_say("name=\"display_name\"");
+    browse_signed_in(&double.gateway, below).await.does_not_say("name=\"display_name\"");
 }
 
 #[tokio::test]
@@ -170,8 +170,8 @@ async fn a_move_shows_its_effects_before_it_happens() {
 #[tokio::test]
 async fn an_organisation_is_created_below_another_one() {
     let double = Double::start().await;
-    let path = format!("{SETTINGS}/organisations");
-    let answer = submit_signed_in(&double.gateway, &path, "display_name=+Child+1+").await;
+    let path = "/organisations/o1/organisations";
+    let answer = submit_signed_in(&double.gateway, path, "display_name=+Child+1+").await;
     assert_eq!(answer.header("location"), "/organisations/o1");
     let request = double.last_request::<CreateOrganisationRequest>();
     assert_eq!((&*request.display_name, &*request.parent_id), ("Child 1", "o1"));
@@ -340,6 +340,7 @@ async fn the_second_of_two_editors_sees_each_change_of_an_application() {
     // The order of the scopes has no meaning.
     let same = "display_name=Payroll&etag=2&default_role=teacher&open=1&scopes=email\
                 &scopes=profile&for_organisations_below=yes\
+                &access_url=https://payroll.example/access\
                 &redirect_urls=https://payroll.example/callback";
     let page = submit_signed_in(&double.gateway, path, same).await;
     page.says("Somebody else has just changed these settings.");

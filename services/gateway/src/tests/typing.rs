@@ -1,6 +1,5 @@
 //! Tests of names as people type and paste them.
 
-use api::identity::v1::UpdateUserRequest;
 use gateway_web::{markup, translate_with};
 use tonic::Code;
 
@@ -53,20 +52,6 @@ async fn a_wrong_part_of_a_name_is_marked_and_kept() {
         page.says(&format!("id=\"{field}-error\""));
         page.says("name=\"given_name\" type=\"text\" value=\"Ada");
         page.does_not_say("#given_name");
-    }
-}
-
-#[tokio::test]
-async fn a_form_changes_the_parts_of_a_name_only_if_it_has_them() {
-    let double = Double::start().await;
-    for (form, fields) in [
-        ("given_name=Ada&family_name=King", "display_name given_name family_name locale"),
-        ("display_name=Ada+King", "display_name locale"),
-    ] {
-        submit_signed_in(&double.gateway, "/account", form).await;
-        let request = double.last_request::<UpdateUserRequest>();
-        assert_eq!(request.user.unwrap().display_name, "Ada King");
-        assert_eq!(request.update_mask.unwrap().paths.join(" "), fields);
     }
 }
 

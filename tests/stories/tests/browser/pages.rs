@@ -61,7 +61,7 @@ async fn every_other_page_is_free_of_barriers() {
             ("invitations", &*format!("{organisation}/invitations")),
             ("invitation-of-person", &*format!("{organisation}/invitations/{invitation}")),
             ("settings", &*format!("{organisation}/settings")),
-            ("settings-organisations", &*format!("{organisation}/settings/organisations")),
+            ("sub-organisations", &*format!("{organisation}/organisations")),
             ("settings-invitations", &*format!("{organisation}/settings/invitations")),
             ("settings-move", &*format!("{organisation}/settings/move")),
             ("settings-mails", &*format!("{organisation}/settings/mails")),

@@ -64,7 +64,7 @@ async fn a_name_is_confirmed_changed_and_corrected() {
     assert!(page.contains(r#"value="" autocomplete="name""#), "it follows the parts: {page}");
     for (form, expected) in [
         (&[("given_name", "Maria"), ("family_name", "")][..], "Maria||Maria"),
-        (&[("display_name", "Dr Maria")], "Maria||Dr Maria"),
+        (&[("given_name", "Maria"), ("display_name", "Dr Maria")], "Maria||Dr Maria"),
         (&[("display_name", "Mia de Wit")], "||Mia de Wit"),
     ] {
         owner.submit_with_cookie(&owner.url("/account"), form, &cookie).await;

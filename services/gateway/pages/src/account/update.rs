@@ -23,9 +23,7 @@ pub(super) async fn update(
         time_zone: form.text("time_zone").to_owned(),
         ..Default::default()
     };
-    let mut paths = vec!["locale"];
-    // The forms of earlier versions do not have this field.
-    paths.extend(form.texts("time_zone").map(|_| "time_zone").take(1));
+    let paths = ["locale", "time_zone"];
     let save = async {
         let errors = TypedName::read(&form).errors();
         if !errors.is_empty() {

@@ -108,8 +108,7 @@ struct ApplicationForm {
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
-    /// `None` if the form does not have the field.
-    access_url: Option<String>,
+    access_url: String,
     changes_url: String,
     /// The people who can create an account. `Unspecified` if the form does not say it.
     registration: ApplicationRegistration,
@@ -118,12 +117,11 @@ struct ApplicationForm {
     organisations_claim: bool,
     access_from_api: bool,
     device_grant: bool,
-    /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
-    api_application_id: Option<String>,
+    /// The application that JWT access tokens are for; empty for this one.
+    api_application_id: String,
     /// `None` if the form does not have the field.
     subject_source: Option<String>,
-    /// `None` if the form does not have the field.
-    attribute_keys: Option<String>,
+    attribute_keys: String,
     /// What the application may ask people for. Only the settings have this field.
     scopes: Vec<String>,
     /// The APIs that it lists. Only the settings have this field.
@@ -155,7 +153,7 @@ impl ApplicationForm {
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
-            access_url: form.texts("access_url").next().map(|url| url.trim().to_owned()),
+            access_url: form.text("access_url").trim().to_owned(),
             changes_url: form.text("changes_url").trim().to_owned(),
             registration: REGISTRATIONS
                 .into_iter()
@@ -167,9 +165,9 @@ impl ApplicationForm {
             organisations_claim: is_ticked("organisations_claim"),
             access_from_api: is_ticked("access_from_api"),
             device_grant: is_ticked("device_grant"),
-            api_application_id: form.texts("api_application_id").next().map(str::to_owned),
+            api_application_id: form.text("api_application_id").to_owned(),
             subject_source: form.texts("subject_source").next().map(|it| it.trim().to_owned()),
-            attribute_keys: form.texts("attribute_keys").next().map(str::to_owned),
+            attribute_keys: form.text("attribute_keys").to_owned(),
             apis: apis::read(form, "apis"),
             scopes: form.texts("scopes").map(str::to_owned).collect(),
         }
@@ -188,7 +186,7 @@ impl ApplicationForm {
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),
-            access_url: Some(application.access_url.clone()),
+            access_url: application.access_url.clone(),
             changes_url: application.changes_url.clone(),
             registration: application.registration().max(ApplicationRegistration::Nobody),
             id_token_claims: application.id_token_claims,
@@ -196,9 +194,9 @@ impl ApplicationForm {
             organisations_claim: application.organisations_claim,
             access_from_api: application.access_from_api,
             device_grant: application.device_grant,
-            api_application_id: Some(application.api_application_id.clone()),
+            api_application_id: application.api_application_id.clone(),
             subject_source: Some(application.subject_source.clone()),
-            attribute_keys: Some(application.attribute_keys.join("\n")),
+            attribute_keys: application.attribute_keys.join("\n"),
             apis: application.apis.clone(),
             scopes: application.scopes.clone(),
         }
@@ -223,10 +221,6 @@ impl ApplicationForm {
         self.for_organisations_below == Some(true)
     }
 
-    fn access_url(&self) -> &str {
-        self.access_url.as_deref().unwrap_or_default()
-    }
-
     /// Only readers of the whole change feed can set the URL, but every manager can clear it.
     fn offers_changes_url(&self, tabs: &Tabs) -> bool {
         !self.changes_url.is_empty()
@@ -237,12 +231,8 @@ impl ApplicationForm {
         self.subject_source.as_deref().unwrap_or_default()
     }
 
-    fn attribute_keys(&self) -> &str {
-        self.attribute_keys.as_deref().unwrap_or_default()
-    }
-
     fn has_api(&self, application: &Application) -> bool {
-        self.api_application_id.as_ref() == Some(&application.id)
+        self.api_application_id == application.id
     }
 
     /// Returns the errors that the person can correct, each at its field and with the wrong line.
@@ -301,9 +291,9 @@ impl ApplicationForm {
 fn audience<'a>(application: &'a Application, others: &'a [Application]) -> &'a str {
     let id = application.api_application_id.as_str();
     if id.is_empty() || id == application.id {
-        return application.effective_client_id();
+        return &application.client_id;
     }
-    others.iter().find(|it| it.id == id).map_or(id, Application::effective_client_id)
+    others.iter().find(|api| api.id == id).map_or(id, |api| &api.client_id)
 }
 
 /// Says why a URL is refused.
@@ -346,7 +336,7 @@ fn has_rare_error(errors: &FormErrors) -> bool {
         .any(|(field, _)| !["display_name", "redirect_urls", "initiate_login_url"].contains(&field))
 }
 
-/// Reads a choice between `yes` and `no`. `None` for everything else, as in a form of an earlier version.
+/// Reads a choice between `yes` and `no`. `None` for everything else.
 fn read_yes_or_no(form: &Form, name: &str) -> Option<bool> {
     match form.text(name) {
         "yes" => Some(true),

@@ -29,7 +29,7 @@ use gateway_web::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    language, markup_with, page, translate, translate_count, translate_with,
+    language, markup_with, page, translate_count, translate_with,
 };
 use kernel::Permission;
 use service::Auth;
@@ -268,14 +268,6 @@ pub(super) async fn create(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut typed = TypedInvitation::read(&form);
-    // This button of the last release's form must invite nobody. It asks for the roles of an application.
-    if form.text("for_application") == "choose" {
-        let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
-        if content.application().is_none() {
-            content.errors.add("application", translate("invite-wrong-application"));
-        }
-        return Ok(page(content.errors.status(), content.tick_default()));
-    }
     if table::needs_preview(&form, &mut typed).await? {
         let Err(rejection) = form.submit(async { table::errors(&typed).require_none() }).await
         else {

@@ -65,17 +65,13 @@ impl Overview {
 
 /// `GET /organisations/{id}?tab=`: shows the overview, or leads to the named tab (303) if the person may use it.
 ///
-/// Earlier releases had the list of members here. So it is still shown for its parameters, and for the platform.
+/// The platform has no overview, and shows its staff instead.
 pub(super) async fn open(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
     request: Request,
 ) -> Response {
-    let is_of_list = |pair: &str| {
-        matches!(pair.split('=').next(), Some("query" | "role" | "state" | "page_token"))
-    };
-    let wants_list = request.uri().query().unwrap_or_default().split('&').any(is_of_list);
-    if wants_list || id == kernel::Uuid::nil().to_string() {
+    if id == kernel::Uuid::nil().to_string() {
         members::list.call(request, gateway).await
     } else {
         show.call(request, gateway).await

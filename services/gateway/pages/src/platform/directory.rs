@@ -37,10 +37,15 @@ use crate::{
 const NEW: &str = "new";
 
 /// The fields that the form always saves. An empty secret keeps the stored one.
-const FIELDS: [&str; 10] = [
+// Serves 0.6: the form also sends `stored_expiry` and `stored_request`, without which that gateway would not clear the
+// expiry, `scope` or `form_post`.
+const FIELDS: [&str; 13] = [
     "display_name",
     "client_id",
+    "client_secret_expires_on",
     "domains",
+    "scope",
+    "form_post",
     "trusts_mfa",
     "ldap_url",
     "ldap_bind_name",
@@ -222,14 +227,6 @@ async fn check(gateway: &Gateway, person: &Auth, id: &str) -> Result<Response, P
     Ok(content.into_page())
 }
 
-/// Returns the mask for a provider's `scope` and `form_post`. It is empty while both keep their defaults, because the
-/// identity service of 0.5.0 refuses these names.
-pub(super) fn request_fields(form: &Form) -> impl Iterator<Item = &'static str> {
-    let is_set =
-        ["scope", "form_post", "stored_request"].iter().any(|name| !form.text(name).is_empty());
-    ["scope", "form_post"].into_iter().filter(move |_| is_set)
-}
-
 /// Creates or changes a directory, and returns its identifier.
 async fn save(
     gateway: &Gateway,
@@ -253,15 +250,7 @@ async fn save(
             .filter(|name| !form.text(name).is_empty());
         // Only the form of a draft has this field.
         let issuer = form.texts("issuer").next().map(|_| "issuer");
-        // The mask names this field only after a change, so that a form without it clears nothing.
-        let expiry = (typed.client_secret_expires_on != form.text("stored_expiry"))
-            .then_some("client_secret_expires_on");
-        let paths = FIELDS
-            .into_iter()
-            .chain(secrets)
-            .chain(issuer)
-            .chain(expiry)
-            .chain(request_fields(form));
+        let paths = FIELDS.into_iter().chain(secrets).chain(issuer);
         let paths = paths.map(str::to_owned).collect();
         let request = UpdateDirectoryRequest {
             directory: Some(typed),

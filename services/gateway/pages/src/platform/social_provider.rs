@@ -22,7 +22,7 @@ use gateway_web::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{directory::request_fields, social_providers::PRESETS, tabs};
+use super::{social_providers::PRESETS, tabs};
 use crate::{directory, form_messages, second_factor::ReturnTo, tabs::Tabs};
 
 const LIST: &str = "/platform/social-providers";
@@ -30,7 +30,8 @@ const LIST: &str = "/platform/social-providers";
 const NEW: &str = "new";
 
 /// The fields that the form always saves. An empty secret keeps the stored one.
-const FIELDS: [&str; 4] = ["display_name", "client_id", "client_secret_expires_on", "authorities"];
+const FIELDS: [&str; 6] =
+    ["display_name", "client_id", "client_secret_expires_on", "authorities", "scope", "form_post"];
 
 #[derive(Template)]
 #[template(path = "platform/social_provider.html")]
@@ -186,12 +187,7 @@ async fn save(
         providers.create_social_provider(request).await?.into_inner().social_provider
     } else {
         let secret = Some("client_secret").filter(|name| !form.text(name).is_empty());
-        let paths = FIELDS
-            .into_iter()
-            .chain(secret)
-            .chain(request_fields(form))
-            .map(str::to_owned)
-            .collect();
+        let paths = FIELDS.into_iter().chain(secret).map(str::to_owned).collect();
         let update_mask = Some(FieldMask { paths });
         let request =
             UpdateSocialProviderRequest { social_provider, update_mask, validate_only: false };

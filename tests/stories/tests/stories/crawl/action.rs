@@ -9,7 +9,7 @@ use super::{
 const VERBS: [&str; 4] = ["action", "decision", "row", "step"];
 
 /// The buttons that only change what a form shows.
-const EDITING_BUTTONS: [&str; 4] = ["for_application", "insert", "preview", "switch_to"];
+const EDITING_BUTTONS: [&str; 3] = ["insert", "preview", "switch_to"];
 
 /// The forms that are left out: two need an identity provider, and the last would lock the crawl out.
 const SKIPPED_FORMS: [&str; 3] =

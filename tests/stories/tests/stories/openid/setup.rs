@@ -100,23 +100,20 @@ async fn the_form_saves_the_settings_for_tokens() {
     let refused = submit(&settings, &[name[0], ("default_role", "unknown")]).await;
     assert!(refused.status >= 400 && !refused.page.contains("<details open>"), "{refused:?}");
     assert_eq!(source("auth0").await.status, 303);
-    // The form of an earlier version does not have the fields, and must not clear them.
-    assert_eq!(submit(&settings, &name).await.status, 303);
     let shop = stored().await;
     assert_eq!([&shop["id_token_claims"], &shop["jwt_access_tokens"]], [true, true]);
     assert_eq!(shop["api_application_id"], api.id);
     assert_eq!(shop["subject_source"], "auth0");
+    assert_eq!(shop["organisations_claim"], true);
     let page = scene.open(&format!("{applications}/{settings}")).await.body;
     assert!(page.contains(&format!("<option value=\"{}\" selected>", api.id)), "{page}");
     assert!(page.contains("value=\"auth0\""), "{page}");
+    assert!(page.contains("name=\"shows_organisations_claim\""), "{page}");
     submit(&settings, &[&name[..], &[("api_application_id", "")]].concat()).await;
     let shop = stored().await;
     assert_eq!([&shop["id_token_claims"], &shop["jwt_access_tokens"]], [false, false]);
     assert_ne!(shop["api_application_id"], api.id);
-    assert_eq!(shop["organisations_claim"], true);
-    assert!(page.contains("name=\"shows_organisations_claim\""), "{page}");
-    submit(&settings, &[&name[..], &[("shows_organisations_claim", "yes")]].concat()).await;
-    assert_eq!(stored().await["organisations_claim"], false);
+    assert_eq!(shop["organisations_claim"], false);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -80,7 +80,6 @@ pub(super) async fn show(
         assign_on_invite: true,
         // Many sign-in libraries read only the ID token.
         id_token_claims: true,
-        for_organisations_below: Some(tabs.is_platform),
         ..ApplicationForm::default()
     };
     let errors = FormErrors::default();
@@ -133,7 +132,7 @@ pub(super) async fn create(
         // The default is what every application understands.
         id_token_algorithm: String::new(),
         backchannel_logout_url: typed.backchannel_logout_url.clone(),
-        access_url: typed.access_url().to_owned(),
+        access_url: typed.access_url.clone(),
         changes_url: typed.changes_url.clone(),
         // The settings can change these defaults.
         scopes: Vec::new(),
@@ -144,8 +143,8 @@ pub(super) async fn create(
         organisations_claim: typed.organisations_claim,
         access_from_api: typed.access_from_api,
         device_grant: typed.device_grant,
-        attribute_keys: lines(typed.attribute_keys()),
-        api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+        attribute_keys: lines(&typed.attribute_keys),
+        api_application_id: typed.api_application_id.clone(),
         ..Default::default()
     };
     let mut applications = gateway.applications(person.clone());

@@ -131,17 +131,9 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
         etag: form.text("etag").to_owned(),
         ..Default::default()
     };
-    let mut paths = ["display_name", "permissions", "invitable"].map(str::to_owned).to_vec();
-    // The forms of earlier versions do not have this field.
-    if !form.text("given_below").is_empty() {
-        paths.push("given_below".to_owned());
-    }
-    // Nor do they have this box, which must not unmark the role.
-    let applied_below = !form.text("applied_below").is_empty();
-    if role.applies_below != applied_below {
-        paths.push("applies_below".to_owned());
-    }
-    let update_mask = Some(FieldMask { paths });
+    // Serves 0.6: the form also sends `applied_below`, without which that gateway would not unmark the role.
+    let paths = ["display_name", "permissions", "invitable", "given_below", "applies_below"];
+    let update_mask = Some(FieldMask { paths: paths.map(str::to_owned).into() });
     roles
         .update_role(UpdateRoleRequest {
             role: Some(role),

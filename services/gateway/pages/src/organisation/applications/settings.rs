@@ -165,21 +165,7 @@ impl Settings {
         if is_changed {
             self.add_changes(&typed, &default_role);
         }
-        // A form of an earlier version does not have these fields.
-        let subject_source = typed.subject_source.clone().or(self.typed.subject_source.take());
-        let attribute_keys = typed.attribute_keys.clone().or(self.typed.attribute_keys.take());
-        let for_organisations_below =
-            typed.for_organisations_below.or(self.typed.for_organisations_below);
-        Ok(Self {
-            typed: ApplicationForm {
-                for_organisations_below,
-                subject_source,
-                attribute_keys,
-                ..typed
-            },
-            default_role,
-            ..self
-        })
+        Ok(Self { typed, default_role, ..self })
     }
 
     /// Says at each field that differs from the stored value what is stored.
@@ -212,8 +198,7 @@ impl Settings {
             .filter(|(.., is_chosen)| *is_chosen)
             .map(|(_, words, _)| words)
             .collect();
-        let is_api_changed = typed.api_application_id.is_some()
-            && typed.api_application_id != stored.api_application_id;
+        let is_api_changed = typed.api_application_id != stored.api_application_id;
         let api = self.others.iter().find(|other| stored.has_api(other));
         let api =
             api.map_or_else(|| translate("application-api-itself"), |api| api.display_name.clone());
@@ -236,10 +221,7 @@ impl Settings {
                 ),
             ),
             ("for_organisations_below", is_below_changed.then(|| now(&below))),
-            (
-                "access_url",
-                typed.access_url.as_ref().and_then(|url| text(url, stored.access_url())),
-            ),
+            ("access_url", text(&typed.access_url, &stored.access_url)),
             ("changes_url", text(&typed.changes_url, &stored.changes_url)),
             ("logout_urls", text(&typed.logout_urls, &stored.logout_urls)),
             ("initiate_login_url", text(&typed.initiate_login_url, &stored.initiate_login_url)),
@@ -272,10 +254,7 @@ impl Settings {
                 "subject_source",
                 typed.subject_source.as_ref().and_then(|it| text(it, stored.subject_source())),
             ),
-            (
-                "attribute_keys",
-                typed.attribute_keys.as_ref().and_then(|it| text(it, stored.attribute_keys())),
-            ),
+            ("attribute_keys", text(&typed.attribute_keys, &stored.attribute_keys)),
             ("apis", (typed.apis != stored.apis).then(|| now(&listed.join(", ")))),
             ("registration", is_registration_changed.then(|| now(&registration))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),

@@ -13,9 +13,7 @@ use tonic::Status;
 use super::{TypedInvitation, offers::Offers};
 use crate::{answers::CONCURRENT_CALLS, rights::list_roles, tabs::Tabs};
 
-/// Follows an application's id in the form, and stands for the roles that are ticked below it.
-///
-/// It is no role's key. So the last release refuses the form, instead of offering other roles than the ticked ones.
+/// Follows an application's id in the form, and stands for the roles that are ticked below it. It is no role's key.
 pub(super) const TICKED_ROLES: &str = "*";
 
 pub(super) struct ApplicationChoice {

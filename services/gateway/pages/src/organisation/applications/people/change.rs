@@ -46,10 +46,6 @@ pub(in super::super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut list = read_list(&ids, parameters)?;
-    // Earlier releases sent the search in the form.
-    if list.get("query").is_empty() {
-        list = list.with("query", form.text("query"));
-    }
     if ["grant", "give_role", "take_role", "action", "row"]
         .iter()
         .any(|it| !form.text(it).is_empty())

@@ -10,6 +10,8 @@ pub(super) fn update(
     typed: &ApplicationForm,
     form: &Form,
 ) -> UpdateApplicationRequest {
+    // Serves 0.6: the form also sends `shows_grants`, `shows_organisations_claim` and `shown_attribute_keys`, without
+    // which that gateway would not save those fields.
     let mut fields = vec![
         "display_name",
         "redirect_urls",
@@ -22,22 +24,20 @@ pub(super) fn update(
         "initiate_login_url",
         "backchannel_logout_url",
         "scopes",
+        "access_url",
+        "id_token_claims",
+        "jwt_access_tokens",
+        "api_application_id",
+        "organisations_claim",
+        "access_from_api",
+        "device_grant",
+        "attribute_keys",
     ];
     if typed.for_organisations_below.is_some() {
         fields.push("for_organisations_below");
     }
-    if typed.access_url.is_some() {
-        fields.push("access_url");
-    }
     if typed.subject_source.is_some() {
         fields.push("subject_source");
-    }
-    if typed.api_application_id.is_some() {
-        fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
-    }
-    fields.extend(form.texts("shows_organisations_claim").next().map(|_| "organisations_claim"));
-    if form.texts("shows_grants").next().is_some() {
-        fields.extend(["access_from_api", "device_grant"]);
     }
     if typed.registration != ApplicationRegistration::Unspecified {
         fields.push("registration");
@@ -45,9 +45,6 @@ pub(super) fn update(
     // The mask names these fields only after a change, so that a form without them clears nothing.
     if typed.changes_url != form.text("shown_changes_url") {
         fields.push("changes_url");
-    }
-    if lines(typed.attribute_keys()) != lines(form.text("shown_attribute_keys")) {
-        fields.push("attribute_keys");
     }
     if typed.apis != apis::read(form, "shown_apis") {
         fields.push("apis");
@@ -67,16 +64,16 @@ pub(super) fn update(
             logout_urls: lines(&typed.logout_urls),
             initiate_login_url: start_url::after_change(typed, stored),
             backchannel_logout_url: typed.backchannel_logout_url.clone(),
-            access_url: typed.access_url().to_owned(),
+            access_url: typed.access_url.clone(),
             changes_url: typed.changes_url.clone(),
             id_token_claims: typed.id_token_claims,
             jwt_access_tokens: typed.jwt_access_tokens,
             organisations_claim: typed.organisations_claim,
             access_from_api: typed.access_from_api,
             device_grant: typed.device_grant,
-            api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+            api_application_id: typed.api_application_id.clone(),
             subject_source: typed.subject_source().to_owned(),
-            attribute_keys: lines(typed.attribute_keys()),
+            attribute_keys: lines(&typed.attribute_keys),
             registration: typed.registration().into(),
             apis: typed.apis.clone(),
             scopes: typed.scopes.clone(),
