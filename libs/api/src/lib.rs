@@ -152,13 +152,6 @@ impl identity::v1::User {
     }
 }
 
-impl organisation::v1::Application {
-    /// Returns the client ID, or the application's ID if that field is empty.
-    pub fn effective_client_id(&self) -> &str {
-        if self.client_id.is_empty() { &self.id } else { &self.client_id }
-    }
-}
-
 impl organisation::v1::Invitation {
     /// Returns the language that the invitation names, or an empty text.
     pub fn named_locale(&self) -> &str {

@@ -27,6 +27,9 @@ impl Organisations {
         self.whole_lookups += usize::from(!access_only);
         let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
         let mut client = self.clients.get(&client_id)?.clone();
+        if client.application.client_id.is_empty() {
+            client.application.client_id.clone_from(&client_id);
+        }
         if access_only {
             let Application {
                 id,

@@ -71,6 +71,7 @@ fn named_role(key: &str) -> Role {
 fn application() -> Option<Application> {
     Some(Application {
         id: "a1".to_owned(),
+        client_id: "a1".to_owned(),
         organisation_id: "o1".to_owned(),
         display_name: "Payroll".to_owned(),
         redirect_urls: vec!["https://payroll.example/callback".to_owned()],

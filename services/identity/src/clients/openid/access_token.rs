@@ -86,7 +86,7 @@ pub(super) fn write(
         claims["sub"] = json!(client_session::subject(session.user_id, &client.api_former_subject));
     }
     claims["aud"] = json!(client.audience);
-    claims["client_id"] = json!(client.effective_client_id());
+    claims["client_id"] = json!(client.application.client_id);
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(narrowed.unwrap_or(&session.scope));
     claims["roles"] = json!(client.roles);
@@ -107,7 +107,7 @@ pub(super) fn claims_for_api(
     let mut claims = jwt::claims_of(identity, session);
     claims["sub"] = json!(access.subject);
     claims["aud"] = json!(access.audience);
-    claims["client_id"] = json!(holder.effective_client_id());
+    claims["client_id"] = json!(holder.application.client_id);
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(scope);
     claims["roles"] = json!(access.roles);

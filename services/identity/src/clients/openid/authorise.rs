@@ -247,7 +247,7 @@ async fn is_expected(
     };
     // For an imported person, `subject` can be the `sub` that they had at their previous provider. In a token of
     // another application, the same value could mean somebody else. The user id means the same person everywhere.
-    let is_own_token = hint.client_id == client.effective_client_id();
+    let is_own_token = hint.client_id == client.application.client_id;
     Ok(hint.subject == user.to_string() || (is_own_token && hint.subject == subject))
 }
 

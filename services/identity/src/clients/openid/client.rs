@@ -73,7 +73,7 @@ pub(super) async fn find(
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
     let audience = match (&*api_client_id, &*application.api_application_id) {
-        ("", "") => application.effective_client_id().to_owned(),
+        ("", "") => application.client_id.clone(),
         ("", api) | (api, _) => api.to_owned(),
     };
     Ok(Some(Client {
@@ -100,7 +100,7 @@ pub(super) async fn find_by_client_id(
     let client_id = request.client_id.clone();
     let client = find(identity, request).await?;
     // Only a UUID can differ in case here: a text in another case has another identifier.
-    Ok(client.filter(|it| it.effective_client_id().eq_ignore_ascii_case(&client_id)))
+    Ok(client.filter(|client| client.application.client_id.eq_ignore_ascii_case(&client_id)))
 }
 
 /// Reads the access that the person of a sign-in has now. The client has only the fields of `access_only`.
@@ -182,11 +182,6 @@ pub(super) async fn authenticate_confidential(
 }
 
 impl Client {
-    /// Returns the name of the application in OpenID Connect.
-    pub(super) fn effective_client_id(&self) -> &str {
-        self.application.effective_client_id()
-    }
-
     /// Returns true if the application has a list of APIs.
     pub(super) fn lists_apis(&self) -> bool {
         !self.application.apis.is_empty()

@@ -28,7 +28,7 @@ pub(super) fn write(
     user: Profile,
 ) -> Result<String, Error> {
     let mut token = jwt::claims_of(identity, session);
-    token["aud"] = json!(client.effective_client_id());
+    token["aud"] = json!(client.application.client_id);
     if session.generation == 1 && !session.nonce.is_empty() {
         token["nonce"] = json!(session.nonce);
     }

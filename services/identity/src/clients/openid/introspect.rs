@@ -137,7 +137,7 @@ pub(crate) async fn introspect(
         answer.has_more_organisations = has_more;
     }
     if audience.is_some() {
-        answer.client_id = holder.effective_client_id().to_owned();
+        answer.client_id = holder.application.client_id.clone();
         answer.roles = holder.roles;
         answer.organisation_id =
             session.organisation_id.map(|id| id.to_string()).unwrap_or_default();

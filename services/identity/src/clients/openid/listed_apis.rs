@@ -190,7 +190,7 @@ impl ApiAccess {
         }
         let is_own = api.id == session.application_id;
         Self {
-            audience: api.effective_client_id().to_owned(),
+            audience: api.application.client_id.clone(),
             subject: if is_own { session.subject() } else { api.subject(session.user_id) },
             algorithm: api.algorithm(),
             organisations: OrganisationsClaim::of(&api),
@@ -347,7 +347,7 @@ pub(super) async fn find_named(
     }
     let equivalent = |name: &str| {
         let url = Some(parse_url(name)?);
-        let found = applications.iter().find(|api| parse_url(api.effective_client_id()) == url);
+        let found = applications.iter().find(|api| parse_url(&api.application.client_id) == url);
         found.map(|api| api.id)
     };
     Ok(names.iter().map(|name| exact(name).or_else(|| equivalent(name))).collect())

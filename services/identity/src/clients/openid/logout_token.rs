@@ -35,7 +35,7 @@ pub(crate) async fn find_target(
     Ok(url.map(|url| LogoutTarget {
         url,
         root,
-        client_id: client.effective_client_id().to_owned(),
+        client_id: client.application.client_id.clone(),
         algorithm: client.algorithm(),
     }))
 }

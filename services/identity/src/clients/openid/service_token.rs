@@ -42,7 +42,7 @@ pub(super) fn write(
         "iss": identity.public_url,
         "sub": account.id,
         "client_id": account.id,
-        "aud": client.effective_client_id(),
+        "aud": client.application.client_id,
         "iat": now,
         "exp": now + ACCESS_TOKEN_SECONDS,
         "jti": identity.clock.new_id(),

@@ -49,7 +49,7 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
 
     let uuid = "5B0C6F0E-8D0A-4D0F-9A53-0E7C1C1F6A07";
     let created = operator.create_application(named(&root, uuid)).await.unwrap().into_inner();
-    assert_eq!(created.application.unwrap().effective_client_id(), uuid.to_lowercase());
+    assert_eq!(created.application.unwrap().client_id, uuid.to_lowercase());
 
     let removal = RemoveApplicationRequest { id: api.id.clone(), ..Default::default() };
     tenant.applications().remove_application(removal).await.unwrap();

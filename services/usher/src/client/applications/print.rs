@@ -33,9 +33,9 @@ pub(super) fn many(found: Vec<Application>, output: Output, out: Out<'_>) -> any
     }
     let mut table = Table::new(["CLIENT ID", "NAME", "ORGANISATION", "PUBLIC", "OPEN"]);
     for application in &found {
-        let Application { display_name, organisation_id, public, open, .. } = application;
-        let id = application.effective_client_id();
-        table.row([id, display_name, organisation_id, yes_or_no(*public), yes_or_no(*open)]);
+        let Application { client_id, display_name, organisation_id, public, open, .. } =
+            application;
+        table.row([client_id, display_name, organisation_id, yes_or_no(*public), yes_or_no(*open)]);
     }
     Ok(table.print(out)?)
 }
@@ -80,7 +80,7 @@ pub(super) fn one(
         ApplicationRegistration::Directory => "directory",
         ApplicationRegistration::Nobody | ApplicationRegistration::Unspecified => "nobody",
     };
-    let client_id = application.effective_client_id().to_owned();
+    let client_id = application.client_id;
     let apis = Vec::from_iter(application.apis.iter().map(|it| {
         let note = if it.client_permissions { " (client permissions)" } else { "" };
         format!("{}{note}", it.application_id)
@@ -162,6 +162,7 @@ mod tests {
     fn application() -> Application {
         Application {
             id: "7".to_owned(),
+            client_id: "7".to_owned(),
             organisation_id: "abc".to_owned(),
             display_name: "Payroll".to_owned(),
             redirect_urls: vec!["https://a.example".to_owned(), "https://b.example".to_owned()],

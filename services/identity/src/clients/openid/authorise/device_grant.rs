@@ -53,7 +53,7 @@ pub(crate) async fn start(
         Fields::only("organisation", parse_id(&organisation_id))?;
     }
     let request = AuthoriseRequest {
-        client_id: client.effective_client_id().to_owned(),
+        client_id: client.application.client_id.clone(),
         response_type: "code".to_owned(),
         scope,
         resources,

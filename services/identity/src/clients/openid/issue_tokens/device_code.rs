@@ -20,7 +20,7 @@ pub(super) async fn poll(
     else {
         return Ok((DeviceLoginState::Expired, id));
     };
-    if login.request()?.client_id != client.effective_client_id() {
+    if login.request()?.client_id != client.application.client_id {
         return Err(GrantRefusal::WrongClient.into());
     }
     Ok((device_logins::poll(identity, &login).await?, id))

@@ -45,7 +45,7 @@ pub(super) async fn issue(
         return Err(inactive());
     }
     let mut actors = presented.actors.clone();
-    actors.push(caller.effective_client_id().to_owned());
+    actors.push(caller.application.client_id.clone());
     if actors.len() > MAX_TOKEN_EXCHANGES {
         return Err(Error::TargetInvalid("the token has passed through too many APIs"));
     }
