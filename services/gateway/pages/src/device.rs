@@ -128,21 +128,13 @@ async fn deny_application(
 /// Shows the client that has a code, or leads to the authorisation of its application (303).
 async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response, Problem> {
     let request = FindDeviceAuthorisationRequest { user_code: code.to_owned() };
-    match gateway
-        .open_id(person.clone())
-        .find_device_authorisation(request)
-        .await
-        .map(tonic::Response::into_inner)
-    {
-        Ok(found) if !found.client_id.is_empty() => {
-            let path = device_path(&gateway.public_url, &found.client_id, &found.user_code);
-            return Ok(Redirect::to(&path).into_response());
-        }
-        // An identity service of 0.5.0 has only the codes of `usher login`.
-        Err(status) if status.code() != tonic::Code::Unimplemented => {
-            return refused(code, status.into());
-        }
-        _ => {}
+    let found = match gateway.open_id(person.clone()).find_device_authorisation(request).await {
+        Ok(answer) => answer.into_inner(),
+        Err(status) => return refused(code, status.into()),
+    };
+    if !found.client_id.is_empty() {
+        let path = device_path(&gateway.public_url, &found.client_id, &found.user_code);
+        return Ok(Redirect::to(&path).into_response());
     }
     let request = GetDeviceLoginRequest { user_code: code.to_owned() };
     match gateway.device_logins(person.clone()).get_device_login(request).await {

@@ -28,7 +28,8 @@ async fn a_person_sees_the_program_before_they_approve() {
     for part in ["BCDF-GHJK", "usher, build-7", "192.0.2.7", "28 May 2026, 16:12 UTC"] {
         page.says(part);
     }
-    assert_eq!(double.calls(), ["get_device_login as dean"], "opening the page changes nothing");
+    let reads = ["find_device_authorisation as dean", "get_device_login as dean"];
+    assert_eq!(double.calls(), reads, "opening the page changes nothing");
 
     let form = "code=BCDF-GHJK&decision=approve";
     let page = submit_signed_in(&double.gateway, "/device", form).await;

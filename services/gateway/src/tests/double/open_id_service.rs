@@ -9,6 +9,8 @@ use super::{FakeServices, answering};
 answering!(OpenIdService as services {
     authorise(AuthoriseRequest) -> AuthoriseResponse =
         services.0.lock().unwrap().authorisation.clone();
+    find_device_authorisation(FindDeviceAuthorisationRequest) -> FindDeviceAuthorisationResponse =
+        FindDeviceAuthorisationResponse::default();
     issue_tokens(IssueTokensRequest) -> IssueTokensResponse =
         IssueTokensResponse {
             access_token: "access".to_owned(),

@@ -49,13 +49,8 @@ impl TokenRequest {
                 GrantType::SignIn(Proof::RefreshToken { token: refresh_token, scope })
             }
             DEVICE_GRANT => GrantType::SignIn(Proof::DeviceCode(device_code)),
-            // A gateway that sends no target has dropped its parameters, and must not get a token for another API.
-            "client_credentials" if target.is_some() => {
-                GrantType::ClientCredentials { assertion: client_assertion }
-            }
-            TOKEN_EXCHANGE_GRANT if target.is_some() => {
-                GrantType::TokenExchange { subject_token, scope }
-            }
+            "client_credentials" => GrantType::ClientCredentials { assertion: client_assertion },
+            TOKEN_EXCHANGE_GRANT => GrantType::TokenExchange { subject_token, scope },
             _ => {
                 let expected = Malformed(
                     "authorization_code, refresh_token, client_credentials, or the URN of token exchange or of the device grant",

@@ -2,7 +2,7 @@ use kernel::Duration;
 use serde_json::json;
 
 use super::*;
-use crate::{foundation::rate_limits::TOKENS_PER_SERVICE_ACCOUNT, testing::violations};
+use crate::foundation::rate_limits::TOKENS_PER_SERVICE_ACCOUNT;
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -106,8 +106,6 @@ async fn a_service_token_needs_the_secret_and_one_application_with_access(test_i
         };
         assert_eq!(reason(scene.issue(request).await), expected, "{id}");
     }
-    let without_target = IssueTokensRequest { target: None, ..request.clone() };
-    assert_eq!(violations(scene.issue(without_target).await), ["grant_type"]);
 
     let audience = async |resource: &str, audience: &str| {
         let target = Some(TokenTarget {
