@@ -4,7 +4,7 @@ use std::sync::{Arc, MutexGuard};
 
 use api::identity::v1::{
     CreateSessionRequest, CreateSessionResponse, Device, GetSignInStatusRequest,
-    ListSignInsRequest, ListUsersRequest, SignIn, SignInStatus,
+    ListSignInsRequest, ListUsersRequest, SignIn, SignInStatus, UpdateServiceAccountRequest,
     api_credential_service_client::ApiCredentialServiceClient,
     challenge_service_client::ChallengeServiceClient, copy_service_client::CopyServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
@@ -34,6 +34,12 @@ mod social_providers;
 
 pub(crate) use clients::FakeClient;
 pub(crate) use directories::{STAFF, staff};
+
+/// Returns the request that disables or enables a service account.
+pub(crate) fn disabling(id: &str, disabled: bool) -> UpdateServiceAccountRequest {
+    let update_mask = Some(prost_types::FieldMask { paths: vec!["disabled".to_owned()] });
+    UpdateServiceAccountRequest { id: id.to_owned(), disabled, update_mask, etag: String::new() }
+}
 
 /// The running service, and everything that a test needs around it.
 pub(crate) struct TestService {

@@ -213,7 +213,9 @@ impl Replay {
     pub async fn disable_service_account(&self, id: Uuid) -> Result<bool, Status> {
         let found = self.find::<service_account::Entity>(id).await?;
         let id = id.to_string();
-        let request = UpdateServiceAccountRequest { id, disabled: true, ..Default::default() };
+        let update_mask = Some(prost_types::FieldMask { paths: vec!["disabled".to_owned()] });
+        let request =
+            UpdateServiceAccountRequest { id, disabled: true, update_mask, etag: String::new() };
         let change = service_accounts::update::update(&self.identity, &self.caller, request);
         self.run(found.is_some_and(|it| !it.is_disabled), change).await
     }

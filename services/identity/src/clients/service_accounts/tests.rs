@@ -7,7 +7,7 @@ use sea_orm::{EntityTrait as _, QueryOrder as _};
 use testkit::TestInfra;
 use tonic_types::StatusExt as _;
 
-use crate::testing::{Caller, OWNER, TestService, metadata, reason, violations};
+use crate::testing::{Caller, OWNER, TestService, disabling, metadata, reason, violations};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -156,8 +156,7 @@ async fn an_outdated_etag_changes_no_account(test_infra: TestInfra) {
     let (id, _) = create(&owner, "portal").await;
     let disable = async |etag: &str| {
         let etag = etag.to_owned();
-        let request =
-            UpdateServiceAccountRequest { id: id.clone(), disabled: true, update_mask: None, etag };
+        let request = UpdateServiceAccountRequest { etag, ..disabling(&id, true) };
         owner.service_accounts().update_service_account(request).await
     };
     let first = set_scopes(&owner, &id, &[], "").await.unwrap().etag;
@@ -238,8 +237,7 @@ async fn a_disabled_account_has_no_valid_token_and_enabling_revives_none(test_in
     let (id, secret) = create(&owner, "portal").await;
     let before = issue(&fixture, "portal", &secret).await.unwrap();
     for disabled in [true, true, false] {
-        let request =
-            UpdateServiceAccountRequest { id: id.clone(), disabled, ..Default::default() };
+        let request = disabling(&id, disabled);
         let answer = owner.service_accounts().update_service_account(request).await.unwrap();
         assert_eq!(answer.into_inner().service_account.unwrap().disabled, disabled);
         assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
@@ -266,6 +264,9 @@ async fn an_update_with_a_mask_changes_only_what_it_names(test_infra: TestInfra)
     for paths in [&[][..], &["name"]] {
         assert_eq!(violations(update(false, paths).await), ["update_mask"]);
     }
+    let only_id = UpdateServiceAccountRequest { id: id.clone(), ..Default::default() };
+    let refused = owner.service_accounts().update_service_account(only_id).await;
+    assert_eq!(violations(refused), ["update_mask"]);
     assert!(issue(&fixture, "portal", &secret).await.is_err());
     update(false, &["disabled"]).await.unwrap();
     issue(&fixture, "portal", &secret).await.unwrap();
@@ -293,8 +294,7 @@ async fn only_the_platform_owner_manages_accounts(test_infra: TestInfra) {
         let missing = "SCOPE_MISSING";
         let request = ListServiceAccountsRequest::default();
         assert_eq!(reason(accounts.list_service_accounts(request).await), missing);
-        let request =
-            UpdateServiceAccountRequest { id: id.clone(), disabled: true, ..Default::default() };
+        let request = disabling(&id, true);
         assert_eq!(reason(accounts.update_service_account(request).await), missing);
         let request = DeleteServiceAccountRequest { id: id.clone() };
         assert_eq!(reason(accounts.delete_service_account(request).await), missing);
@@ -358,8 +358,7 @@ async fn every_change_is_announced(test_infra: TestInfra) {
     rotate(&owner, &id, 0).await.unwrap();
     let mut accounts = owner.service_accounts();
     for disabled in [true, true, false] {
-        let request =
-            UpdateServiceAccountRequest { id: id.clone(), disabled, ..Default::default() };
+        let request = disabling(&id, disabled);
         accounts.update_service_account(request).await.unwrap();
     }
     accounts.delete_service_account(DeleteServiceAccountRequest { id }).await.unwrap();

@@ -27,10 +27,7 @@ pub(crate) async fn update(
     let UpdateServiceAccountRequest { id, disabled, update_mask, etag } = request;
     let mut fields = Fields::default();
     let id = fields.read("id", parse_id(&id));
-    // The first releases had no mask. A valid one names the only field that can be changed.
-    if let Some(mask) = update_mask {
-        Mask::read(&mut fields, mask.paths, &["disabled"]);
-    }
+    Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &["disabled"]);
     let (Some(id), []) = (id, fields.violations()) else { return Err(Error::Invalid(fields)) };
     require_owner(identity, caller).await?;
 

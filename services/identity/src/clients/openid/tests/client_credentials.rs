@@ -2,7 +2,7 @@ use kernel::Duration;
 use serde_json::json;
 
 use super::*;
-use crate::foundation::rate_limits::TOKENS_PER_SERVICE_ACCOUNT;
+use crate::{foundation::rate_limits::TOKENS_PER_SERVICE_ACCOUNT, testing::disabling};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -213,7 +213,7 @@ async fn a_service_token_ends_with_its_time_its_access_and_its_account(test_infr
     let mut accounts = scene.person().await.service_accounts();
     for disabled in [true, false] {
         let id = request.client_id.clone();
-        let update = UpdateServiceAccountRequest { id, disabled, ..Default::default() };
+        let update = disabling(&id, disabled);
         accounts.update_service_account(update).await.unwrap();
         assert!(!is_active(&token).await);
         assert_eq!(scene.issue(request.clone()).await.is_err(), disabled);

@@ -198,7 +198,7 @@ async fn a_former_or_disabled_workload_is_out_at_once(test_infra: TestInfra) {
 
     scene.bind(&scene.owner, "kubernetes", SUBJECT).await.unwrap();
     let id = scene.id.clone();
-    let request = UpdateServiceAccountRequest { id, disabled: true, ..Default::default() };
+    let request = disabling(&id, true);
     scene.owner.service_accounts().update_service_account(request).await.unwrap();
     scene.expect_refusal(&scene.token(), "is disabled").await;
 }
