@@ -23,10 +23,3 @@ pub fn parse_application_permission(text: &str) -> Result<&str, Malformed> {
     );
     if text.len() <= MAX_KEY_LENGTH && is_key { Ok(text) } else { Err(expected) }
 }
-
-/// Returns true for a permission in the only spelling of releases up to 0.5.0: a noun, a dot and a verb, in lower case.
-pub fn is_plain_permission(text: &str) -> bool {
-    parse_application_permission(text).is_ok()
-        && text.matches(SEPARATORS).eq(["."])
-        && !text.bytes().any(|b| b.is_ascii_uppercase())
-}

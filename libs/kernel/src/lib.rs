@@ -29,7 +29,7 @@ mod search;
 mod strength;
 mod time_zone;
 
-pub use application_permission::{is_plain_permission, parse_application_permission};
+pub use application_permission::parse_application_permission;
 pub use attributes::{AttributeError, Attributes};
 pub use audit_action::AuditAction;
 pub use audit_detail::{AuditDetail, AuditReason, DetailKind};

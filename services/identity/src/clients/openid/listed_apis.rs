@@ -3,18 +3,15 @@
 //! The token has the person's access to that API, or to the client if the entry says so. A sign-in with permissions
 //! among its scopes is narrowed: its tokens have no other permissions, and no roles.
 
-use api::organisation::v1::{
-    FindRolePermissionsRequest, GetClientRequest,
-    application_service_client::ApplicationServiceClient,
-};
+use api::organisation::v1::GetClientRequest;
 use futures::future::try_join_all;
-use kernel::{Uuid, is_plain_permission, parse_client_id, parse_id};
-use tonic::Code;
+use kernel::{Fields, Malformed, Uuid, parse_client_id, parse_id};
 use url::Url;
 
 use super::{
     client::{self, Client},
     organisations_claim::{NamedOrganisation, OrganisationsClaim},
+    parameters::MAX_REQUESTED_PERMISSIONS,
     terms::GrantTerms,
 };
 use crate::{
@@ -264,47 +261,24 @@ pub(super) fn requested_by(session: &client_session::Model) -> Option<Vec<String
     Some(client_scope::permissions(&session.scope)).filter(|it| !it.is_empty())
 }
 
-/// Narrows requested permissions to those in the `scope` of a token request, if that names any (RFC 6749, 6).
-pub(super) async fn narrow(
-    identity: &Identity,
-    client: &Client,
-    requested: Option<Vec<String>>,
-    scope: &str,
-) -> Result<Option<Vec<String>>, Error> {
-    let Some(requested) = requested else { return Ok(None) };
-    let mut named = requested.clone();
-    named.retain(|permission| client_scope::has(scope, permission));
-    let names_none =
-        named.is_empty() && find_permissions(identity, client, scope).await?.is_empty();
-    Ok(Some(if names_none { requested } else { named }))
-}
-
-/// Returns the permissions in the `scope` of a request, sorted and each once.
+/// Narrows a token to the permissions in the `scope` of its request, if that names any (RFC 6749, 6).
 ///
-/// Clients also send the scopes of other providers, such as `urn:example:roles`, which must be ignored. So only a plain
-/// spelling always counts. Another one must be in a role of the client or of a listed API, which takes a remote call.
-pub(super) async fn find_permissions(
-    identity: &Identity,
-    client: &Client,
+/// `limit` has the permissions that were requested before. It is `None` if the token could have all.
+pub(super) fn narrow(
+    limit: Option<Vec<String>>,
     scope: &str,
-) -> Result<Vec<String>, Error> {
-    let (mut permissions, others): (Vec<_>, Vec<_>) =
-        client_scope::permissions(scope).into_iter().partition(|key| is_plain_permission(key));
-    if others.is_empty() {
-        return Ok(permissions);
+) -> Result<Option<Vec<String>>, Fields> {
+    let mut named = client_scope::permissions(scope);
+    if named.is_empty() {
+        return Ok(limit);
     }
-    let ids = Target::all(client).into_iter().map(|api| api.id).chain([client.id]);
-    let application_ids = ids.map(|id| id.to_string()).collect();
-    let peer = identity.peers.organisation(identity.own_auth("clients.read")?);
-    let request = FindRolePermissionsRequest { application_ids, permissions: others };
-    match ApplicationServiceClient::new(peer).find_role_permissions(request).await {
-        Ok(answer) => permissions.extend(answer.into_inner().permissions),
-        // While 0.5.0 runs, no role gets such a permission.
-        Err(status) if status.code() == Code::Unimplemented => {}
-        Err(status) => return Err(Error::Peer(Box::new(status))),
+    if named.len() > MAX_REQUESTED_PERMISSIONS {
+        return Err(Fields::rejected("scope", Malformed("at most 50 permissions")));
     }
-    permissions.sort();
-    Ok(permissions)
+    if let Some(limit) = limit {
+        named.retain(|permission| limit.contains(permission));
+    }
+    Ok(Some(named))
 }
 
 /// Returns the name that `resource` or `audience` has in a token request. `None` if both are missing.

@@ -4,19 +4,21 @@ use kernel::{Duration, Strength, Time};
 use super::{
     claims_by_scope::ClaimsRequest,
     client::Client,
-    listed_apis::{NOT_LISTED, Target, find_permissions},
+    listed_apis::{NOT_LISTED, Target},
     pkce,
 };
 use crate::{
     Identity,
-    domain::client_scope::{OPENID, has, select, uses_api, with_permissions, without_api},
+    domain::client_scope::{
+        OPENID, has, permissions, select, uses_api, with_permissions, without_api,
+    },
     error::Error,
 };
 
 /// Maximum size of an OpenID Connect `nonce`.
 const MAX_NONCE_BYTES: usize = 500;
 /// Maximum number of permissions in the `scope` of one sign-in.
-const MAX_REQUESTED_PERMISSIONS: usize = 50;
+pub(super) const MAX_REQUESTED_PERMISSIONS: usize = 50;
 
 /// The validated parameters of an authorisation request.
 pub(super) struct Parameters {
@@ -79,7 +81,8 @@ impl Parameters {
         let Some(apis) = Target::named(identity, client, &names).await? else {
             return Ok(Err(refusal("invalid_target", NOT_LISTED)));
         };
-        let permissions = find_permissions(identity, client, &request.scope).await?;
+        // An unknown permission counts too. If a typo were ignored, the tokens could have all permissions.
+        let permissions = permissions(&request.scope);
         Ok(Self::parse(request, client, needs_pkce, apis, permissions))
     }
 

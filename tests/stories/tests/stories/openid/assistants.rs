@@ -93,7 +93,7 @@ async fn access_to_one_api_is_enough_and_reaches_no_other() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn another_spelling_counts_in_scope_only_if_a_role_has_it() {
+async fn each_spelling_of_a_permission_narrows_a_token() {
     let scene = Scene::set().await;
     let api = scene.register(json!({})).await;
     let client = scene.register_for_ada(json!({ "apis": [{ "application_id": api.id }] })).await;
@@ -105,17 +105,16 @@ async fn another_spelling_counts_in_scope_only_if_a_role_has_it() {
     let sign_in = async |scope: &str| {
         scene.sign_in(&client, &format!("scope=openid+{scope}&resource={}", api.id)).await
     };
-    let ignored = claims_of(&sign_in("urn:example:roles+files.Read").await.access);
-    assert_eq!(
-        [&ignored["scope"], &ignored["roles"]],
-        [&json!("openid"), &json!(["clerk", "user"])]
-    );
+    let misspelt = claims_of(&sign_in("read:bill+files.Read").await.access);
+    assert_eq!([&misspelt["scope"], &misspelt["roles"]], [&json!("openid"), &json!([])]);
+    assert_eq!(misspelt["organisations"][0]["permissions"], json!([]));
     let mut tokens = sign_in("read:bills+Files.Read+urn:example:roles").await;
     assert_eq!(claims_of(&tokens.access)["scope"], "openid Files.Read read:bills");
     for (wanted, granted) in [
         ("read:bills", "openid read:bills"),
         ("write:bills", "openid"),
-        ("urn:example:roles", "openid Files.Read read:bills"),
+        ("urn:example:roles", "openid"),
+        ("openid", "openid Files.Read read:bills"),
     ] {
         tokens = Tokens::of(&scene.refresh_with(&client, &tokens, ("scope", wanted)).await);
         assert_eq!(claims_of(&tokens.access)["scope"], granted);

@@ -97,7 +97,6 @@ async fn find_access(
             Error::TargetInvalid(why)
         });
     }
-    let requested =
-        listed_apis::narrow(identity, client, listed_apis::requested_by(session), wanted).await?;
+    let requested = listed_apis::narrow(listed_apis::requested_by(session), wanted)?;
     Ok(ApiAccess::new(target, client, api, session, requested))
 }

@@ -16,6 +16,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_token_has_only_the_requested_permissions_that_are_held,
     #[long_on_postgres]
+    a_scope_in_the_shape_of_a_permission_narrows_the_token_known_or_not,
+    #[long_on_postgres]
     no_refresh_widens_a_narrowed_sign_in,
     #[long_on_postgres]
     a_sign_in_meets_the_requirements_of_its_api,
@@ -146,6 +148,38 @@ async fn a_token_has_only_the_requested_permissions_that_are_held(test_infra: Te
     assert_eq!(error(&scene, request_for(SHOP, &many)).await, "invalid_scope");
     list(&scene, &[], false);
     assert_eq!(reason(scene.issue(refresh_for(&none, SHOP)).await), "GRANT_INVALID");
+}
+
+async fn a_scope_in_the_shape_of_a_permission_narrows_the_token_known_or_not(
+    test_infra: TestInfra,
+) {
+    let scene = set(test_infra).await;
+    set_access(&scene, SHOP, vec![holding(1, "read:bills write:bills")]);
+    let ask_again = async |tokens: &IssueTokensResponse, scope: &str| {
+        let scope = scope.to_owned();
+        scene.issue(IssueTokensRequest { scope, ..refresh_for(tokens, SHOP) }).await
+    };
+    let all = ["read:bills", "write:bills"];
+    for (scope, expected) in [
+        ("openid read:bill", &[][..]),
+        ("openid Files.Read urn:example:roles", &[]),
+        ("openid read:bill read:bills", &["read:bills"]),
+        ("openid profile email offline_access groups roles", &all),
+    ] {
+        let first = sign_in(&scene, SHOP, scope).await;
+        let refreshed = ask_again(&first, "").await.unwrap();
+        let narrowed_later = ask_again(&sign_in(&scene, SHOP, "openid").await, scope).await;
+        for tokens in [first, refreshed, narrowed_later.unwrap()] {
+            let token = claims(&scene, &tokens).await;
+            assert_eq!(token["organisations"][0]["permissions"], json!(expected), "{scope}");
+            let answer = introspect(&scene, SHOP, &tokens.access_token).await;
+            assert_eq!(answer.organisations[0].permissions, expected, "{scope}");
+        }
+    }
+
+    let many = Vec::from_iter((0..51).map(|number| format!("read:{number}"))).join(" ");
+    let refused = ask_again(&sign_in(&scene, SHOP, "openid").await, &many).await;
+    assert_eq!(crate::testing::violations(refused), ["scope"]);
 }
 
 async fn no_refresh_widens_a_narrowed_sign_in(test_infra: TestInfra) {

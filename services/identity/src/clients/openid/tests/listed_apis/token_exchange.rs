@@ -83,6 +83,7 @@ async fn only_a_confidential_audience_exchanges_for_an_api_on_its_list(test_infr
             "CLIENT_INVALID",
         ),
         (IssueTokensRequest { scope: "people.read".to_owned(), ..good.clone() }, INVALID),
+        (IssueTokensRequest { scope: "read:bill".to_owned(), ..good.clone() }, INVALID),
         (pass_on(&tokens, PORTAL, LEDGER), INVALID),
         (pass_on(&of_service, PORTAL, LEDGER), INVALID),
         (pass_on(&opaque, PORTAL, LEDGER), INVALID),
@@ -118,6 +119,8 @@ async fn an_exchange_passes_on_no_more_than_the_caller_got(test_infra: TestInfra
         let answer = introspect(&scene, LEDGER, &exchanged.access_token).await;
         assert_eq!(answer.organisations[0].permissions, ["orders.read"]);
     }
+    let misspelt = IssueTokensRequest { scope: "read:order".to_owned(), ..to_ledger(&tokens) };
+    assert_eq!(scene.issue(misspelt).await.unwrap().scope, "");
 
     // Without a list, the portal gives the shop no permissions, and the person needs none there.
     list(&scene, &[], false);
