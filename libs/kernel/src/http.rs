@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use url::Host;
+use url::{Host, Url};
 
 use crate::Time;
 
@@ -15,6 +15,19 @@ pub fn is_loopback(host: &Host<&str>) -> bool {
         Host::Domain(name) => *name == "localhost",
         Host::Ipv4(address) => address.is_loopback(),
         Host::Ipv6(address) => address.is_loopback(),
+    }
+}
+
+/// Returns true if any program on a person's device could receive a redirect to this URL (RFC 8252, 8.6).
+///
+/// Any app can claim a scheme such as `myapp`, whatever host follows it, and any program can listen on loopback.
+pub fn is_on_device(redirect_url: &str) -> bool {
+    let url = Url::parse(redirect_url).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
+    match url.as_ref().and_then(Url::host) {
+        // Browsers resolve all names below `localhost` to loopback (RFC 6761, 6.3).
+        Some(Host::Domain(name)) => name.rsplit('.').next() == Some("localhost"),
+        Some(ip) => is_loopback(&ip),
+        None => true,
     }
 }
 

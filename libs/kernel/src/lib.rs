@@ -43,7 +43,7 @@ pub use direction::{has_right_to_left, isolate, isolate_in_html, without_isolati
 pub use email::{EmailAddress, MailDomain};
 pub use fields::{Fields, Malformed, Violation, ViolationReason};
 pub use hosts::split_hosts;
-pub use http::{client_network, is_loopback, parse_retry_after};
+pub use http::{client_network, is_loopback, is_on_device, parse_retry_after};
 pub use invisible::name_invisible;
 pub use link::{SealKey, Sealed};
 pub use locale::{Locale, in_language};

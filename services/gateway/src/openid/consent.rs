@@ -6,7 +6,8 @@ use gateway_web::{
     openid::reply::{ClientRedirect, Reply},
     translate_with,
 };
-use url::{Host, Url};
+use kernel::is_on_device;
+use url::Url;
 
 #[derive(Template)]
 #[template(path = "openid/confirm.html")]
@@ -67,13 +68,8 @@ impl Consent {
 fn describe_destination(redirect_url: &str) -> String {
     // After a native app's own scheme, the host proves nothing.
     let url = Url::parse(redirect_url).ok().filter(|it| matches!(it.scheme(), "http" | "https"));
-    let is_on_device = match url.as_ref().and_then(Url::host) {
-        Some(Host::Domain(name)) => name.rsplit('.').next() == Some("localhost"),
-        Some(Host::Ipv4(ip)) => ip.is_loopback(),
-        Some(Host::Ipv6(ip)) => ip.is_loopback(),
-        None => true,
-    };
     let scheme = redirect_url.split(':').next().unwrap_or_default();
-    let message = if is_on_device { "openid-confirm-device" } else { "openid-confirm-host" };
+    let message =
+        if is_on_device(redirect_url) { "openid-confirm-device" } else { "openid-confirm-host" };
     translate_with(message, "host", url.as_ref().and_then(Url::host_str).unwrap_or(scheme))
 }

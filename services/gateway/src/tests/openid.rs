@@ -309,6 +309,11 @@ async fn consent_names_the_apis_the_permissions_and_who_gets_the_code() {
         page.does_not_say("your name, your address");
         page.does_not_say("when you are away");
     }
+
+    // An application without APIs gets the warning too.
+    double.authorisation_is(Next::Confirmation(ConfirmationNeeded::default()));
+    let path = format!("{PATH}?client_id=a1&redirect_uri=millapp://cb");
+    browse_signed_in(&double.gateway, &path).await.says("on this device (millapp)");
 }
 
 #[tokio::test]

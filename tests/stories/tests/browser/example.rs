@@ -40,8 +40,11 @@ async fn timetable_leads_on_after_a_reload_a_sign_out_and_a_refusal() {
     // Another name of the same host has other cookies.
     browser.open(&timetable.replace("127.0.0.1", "localhost")).await;
     sign_in(&browser, "mary@northfield.example").await;
+    browser.sees("a program on this device (127.0.0.1)").await;
+    browser.press("Continue").await;
     browser.sees("Teacher at Hillside School").await;
     browser.reload().await;
+    browser.press("Continue").await;
     browser.sees("Teacher at Hillside School").await;
 
     browser.press("Sign out").await;
@@ -56,6 +59,7 @@ async fn timetable_leads_on_after_a_reload_a_sign_out_and_a_refusal() {
     browser.press("Sign in with Usher").await;
     browser.press("Sign in with another account").await;
     sign_in(&browser, "alan@northfield.example").await;
+    browser.press("Continue").await;
     browser.sees("Alan Turing\nPlanner").await;
 }
 

@@ -123,6 +123,7 @@ async fn the_example_application_takes_one_press() {
     grace.press("Use the example application").await;
     assert_eq!(steps_done(&grace).await, json!([true, true, false, false, false]));
     grace.press("Try your application").await;
+    grace.press("Continue").await;
     grace.sees("Teacher at Hillside School").await;
     assert!(!grace.text().await.contains("To see lessons, you need"));
     grace.open(&platform.anonymous().url("/")).await;

@@ -52,6 +52,7 @@ async fn two_pupils_join_by_the_teachers_link_and_a_stranger_does_not() {
         pupil.fill("password", PASSWORD).await;
         pupil.fill("password_again", PASSWORD).await;
         pupil.press("Accept and join").await;
+        pupil.press("Continue").await;
         pupil.sees("Teacher at Hillside School").await;
     }
     visitor.open(&format!("{url}/mailbox")).await;

@@ -20,6 +20,7 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     grace.open(&format!("{url}/example")).await;
     sign_in(&grace, "grace@northfield.example").await;
     grace.press("Oakwood School").await;
+    grace.press("Continue").await;
     grace.sees("Planner at Oakwood School").await;
     grace.press("Team").await;
     grace.sees("Let Timetable manage your team?").await;
@@ -40,11 +41,12 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     other.fill("password", PASSWORD).await;
     other.fill("password_again", PASSWORD).await;
     other.press("Accept and join").await;
+    other.press("Continue").await;
     other.sees("Teacher at Oakwood School").await;
 
     // Signed in for the trust, she moves between its schools.
     grace.press("Start page").await;
-    for words in ["Northfield Trust", "Team", "Continue", "Oakwood School"] {
+    for words in ["Northfield Trust", "Continue", "Team", "Continue", "Oakwood School"] {
         grace.press(words).await;
     }
     let change = async |words: &str| {
@@ -61,6 +63,7 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     grace.press("Confirm").await;
     grace.sees("george@example.com · admin, user in Usher").await;
     other.reload().await;
+    other.press("Continue").await;
     other.sees("Planner at Oakwood School").await;
     change("Remove").await;
     grace.sees("Katherine Johnson").await;
@@ -69,6 +72,7 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     other.reload().await;
     other.press("Sign in with another account").await;
     sign_in(&other, "alan@northfield.example").await;
+    other.press("Continue").await;
     other.press("Team").await;
     other.press("Continue").await;
     other.sees("Team of Hillside School").await;

@@ -14,7 +14,7 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use db::DbErr;
-use kernel::{DEVICE_ANSWER_PATH, Duration, Sealed, Time, parse_id};
+use kernel::{DEVICE_ANSWER_PATH, Duration, Sealed, Time, is_on_device, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
 
@@ -375,9 +375,12 @@ async fn must_agree(
     if wanted.asks_for_consent || wanted.access_api.is_some() {
         return Ok(true);
     }
-    // Another program on the device could pretend to be a public application (RFC 8252, 8.6). So the person agrees each
-    // time if the application can get tokens for Usher's API (`uses_api`), or for other APIs that its settings list.
-    if client.application.public && (uses_api || client.lists_apis()) {
+    // Another program on the device could pretend to be a public application (RFC 8252, 8.6), so an earlier consent
+    // proves nothing. The person agrees each time if that program could receive the code. They also do if the
+    // application can get tokens for Usher's API (`uses_api`), or for other APIs that its settings list.
+    if client.application.public
+        && (is_on_device(&wanted.redirect_url) || uses_api || client.lists_apis())
+    {
         return Ok(true);
     }
     // A person who was granted access need not agree, unless the application will use Usher's API with their rights.

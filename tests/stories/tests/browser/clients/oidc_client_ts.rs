@@ -84,5 +84,6 @@ async fn sign_in(page: &Application) -> Browser {
     browser.press("Sign in").await;
     browser.sees("Password").await;
     browser.sign_in("ada@example.com").await;
+    browser.press("Continue").await;
     browser
 }

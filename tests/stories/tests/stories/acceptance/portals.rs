@@ -125,7 +125,6 @@ async fn a_subscriber_registers(example: &Example, service: &Client) -> String {
     head.submit("Send me the link", &[("email", "head@example.com")]).await;
     head.open(&example.link("head@example.com", 1).await).await;
     head.enrol("Create my account").await;
-    head.submit("Continue", &[]).await;
     // So far, she is one of those who "do not have any domain service roles, just authenticated users".
     assert_eq!(head.claims()["roles"], json!([]));
 

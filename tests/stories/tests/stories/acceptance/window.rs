@@ -65,7 +65,7 @@ impl Window {
         self.submit(button, &values).await;
     }
 
-    /// Opens the example application's Team page for the first time, which needs the person's consent.
+    /// Opens the example application's Team page.
     ///
     /// A person with several organisations must choose one.
     pub async fn open_team(&mut self, choice: Option<&str>) {
@@ -73,7 +73,6 @@ impl Window {
         if let Some(organisation) = choice {
             self.follow(organisation).await;
         }
-        self.submit("Continue", &[]).await;
     }
 
     /// Returns the access token with which the Team page calls Usher.
@@ -107,15 +106,19 @@ impl Window {
         self.claims()["sub"].as_str().unwrap().to_owned()
     }
 
+    /// Follows redirects, and consents: the example application is a public client on loopback, so it always asks.
     async fn show(&mut self, mut visit: Visit) {
         for _ in 0..20 {
-            let Some(location) = visit.location else {
-                self.status = visit.status;
-                self.page = visit.page.expect("a page");
-                return;
-            };
-            visit = self.visitor.open(&location).await;
-            self.location = location;
+            if let Some(location) = visit.location {
+                visit = self.visitor.open(&location).await;
+                self.location = location;
+                continue;
+            }
+            self.status = visit.status;
+            self.page = visit.page.expect("a page");
+            let consent = self.page.forms.iter().find(|form| form.action == "/oauth2/authorize");
+            let Some(consent) = consent else { return };
+            visit = self.visitor.submit(consent, 0, false).await;
         }
         panic!("too many redirects at {}", self.location);
     }

@@ -15,6 +15,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     without_a_page_the_application_gets_an_error,
     #[long_on_postgres]
+    a_public_client_on_the_device_needs_consent_each_time,
+    #[long_on_postgres]
     an_application_can_expect_one_person,
     #[long_on_postgres]
     only_people_with_access_are_signed_in,
@@ -182,6 +184,43 @@ async fn without_a_page_the_application_gets_an_error(test_infra: TestInfra) {
     assert_eq!(error(&scene, silent.clone()).await, "interaction_required");
     scene.change(|it| it.access.clear());
     assert_eq!(error(&scene, silent).await, "access_denied");
+}
+
+async fn a_public_client_on_the_device_needs_consent_each_time(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let on_device = [
+        "myapp://callback",
+        "myapp://portal.example/back",
+        "com.example.app:/callback",
+        "http://127.0.0.1:8090/back",
+        "http://[::1]/back",
+        "http://localhost/back",
+        "https://LOCALHOST/back",
+        "https://app.localhost/back",
+        "https://127.0.0.2/back",
+    ];
+    let on_the_web = [URL, "https://localhost.example/back"];
+    scene.change(|client| {
+        client.application.redirect_urls =
+            on_device.iter().chain(&on_the_web).map(|url| (*url).to_owned()).collect();
+    });
+    let to = |url: &str| AuthoriseRequest { redirect_uri: url.to_owned(), ..request() };
+    // A secret proves the client at any URL.
+    scene.code(to("http://localhost/back")).await;
+
+    scene.change(|client| client.application.public = true);
+    for url in on_device {
+        let code = scene.code(AuthoriseRequest { confirmed: true, ..to(url) }).await;
+        let redemption = IssueTokensRequest { redirect_uri: url.to_owned(), ..exchange(&code) };
+        let tokens = scene.issue(redemption).await.unwrap();
+        scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
+        assert_eq!(scene.next(to(url)).await, confirmation("openid"), "{url}");
+        let silent = AuthoriseRequest { prompt: "none".to_owned(), ..to(url) };
+        assert_eq!(error(&scene, silent).await, "consent_required", "{url}");
+    }
+    for url in on_the_web {
+        scene.code(AuthoriseRequest { prompt: "none".to_owned(), ..to(url) }).await;
+    }
 }
 
 async fn an_application_can_expect_one_person(test_infra: TestInfra) {
