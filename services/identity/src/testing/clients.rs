@@ -70,6 +70,10 @@ impl Organisations {
             let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
             subject.filter(|_| !access_only).cloned().unwrap_or_default()
         };
+        let own = &self.clients[&client_id].application.organisation_id;
+        let at_own = client.access.iter().find(|access| access.organisation_id == *own);
+        let has_access = client.access.iter().any(is_asked_for);
+        let roles = at_own.filter(|_| has_access).map(|access| access.roles.clone());
         let mut access = client.access.into_iter().filter(is_asked_for);
         Some(GetClientResponse {
             // Each application has a root of its own.
@@ -78,6 +82,7 @@ impl Organisations {
             api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
             api_former_subject: former(&client.application.api_application_id),
             sign_in_policy: self.policy_in("GetClient").filter(|_| !user_id.is_empty()),
+            roles: roles.unwrap_or_default(),
             application: Some(client.application),
             authenticated: client_secret == client.secret,
             access: access.by_ref().take(1000).collect(),

@@ -10,7 +10,7 @@ use super::{
     jwt,
     keys::Key,
     listed_apis::ApiAccess,
-    organisations_claim::OrganisationsClaim,
+    organisations_claim::{NamedOrganisation, OrganisationsClaim},
     terms::GrantTerms,
 };
 use crate::{
@@ -44,6 +44,41 @@ pub(super) struct AccessToken {
     pub actors: Vec<String>,
 }
 
+/// The person's access to the application in `aud`, for the JWT of a client without a list of APIs.
+pub(super) struct AudienceAccess {
+    pub roles: Vec<String>,
+    /// `None` unless the client has the setting `organisations_claim`.
+    pub organisations: Option<OrganisationsClaim>,
+}
+
+impl AudienceAccess {
+    /// Reads the access of a sign-in that `holder` admits, and leaves out that for which the sign-in is too weak.
+    ///
+    /// A separate API takes a remote call. It never gets the roles in `holder`, which it would take for its own.
+    pub(super) async fn read(
+        identity: &Identity,
+        holder: &Client,
+        session: &client_session::Model,
+        audience: Uuid,
+        named: NamedOrganisation,
+    ) -> Result<Self, Error> {
+        let terms = GrantTerms { application: audience, ..GrantTerms::of(session) };
+        let mut api = if audience == holder.id {
+            Some(holder.clone())
+        } else if let Some(api) = client::find(identity, named.narrow(terms).request()).await? {
+            named.admit(identity, api, terms, |api| api.accepts_strength_of(session)).await?
+        } else {
+            None
+        };
+        if let Some(api) = &mut api {
+            api.retain_access_of(session);
+        }
+        let claim = || api.as_ref().map(OrganisationsClaim::of).unwrap_or_default();
+        let organisations = holder.application.organisations_claim.then(claim);
+        Ok(Self { roles: api.map(|api| api.roles).unwrap_or_default(), organisations })
+    }
+}
+
 /// Returns the application that the access tokens of a sign-in are for by default. `None` if they are opaque.
 ///
 /// A token for Usher's API is always opaque: an application's API must not get the person's rights in Usher. A token
@@ -68,18 +103,19 @@ pub(super) fn default_audience(client: &Client, scope: &str) -> Option<Uuid> {
 }
 
 /// Writes an access token that is valid for ten minutes.
-pub(super) fn write(
+pub(super) async fn write(
     identity: &Identity,
     key: &Key,
     client: &Client,
     session: &client_session::Model,
     narrowed: Option<&str>,
-    organisations: Option<&OrganisationsClaim>,
 ) -> Result<String, Error> {
     let Some(audience) = audience(client, session, narrowed) else {
         let generation = generation(session, identity.clock.now());
         return Ok(identity.openid.access_tokens.seal(Sealed { id: session.id, generation }));
     };
+    let anywhere = NamedOrganisation::default();
+    let access = AudienceAccess::read(identity, client, session, audience, anywhere).await?;
     let mut claims = jwt::claims_of(identity, session);
     if audience != client.id {
         // The API may know the person from another source.
@@ -89,8 +125,8 @@ pub(super) fn write(
     claims["client_id"] = json!(client.application.client_id);
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(narrowed.unwrap_or(&session.scope));
-    claims["roles"] = json!(client.roles);
-    if let Some(organisations) = organisations {
+    claims["roles"] = json!(access.roles);
+    if let Some(organisations) = access.organisations {
         organisations.add_to(&mut claims);
     }
     sign(identity, key, session, claims)

@@ -11,7 +11,7 @@ use prost_types::Timestamp;
 use service::{ACCESS_TOKEN_SECONDS, Caller};
 
 use super::{
-    access_token,
+    access_token::{self, AudienceAccess},
     batch::answer_all,
     client::{self, Client, authenticate_confidential},
     grant::Grant,
@@ -127,9 +127,12 @@ pub(crate) async fn introspect(
         answer.scope = access.scope(&answer.scope);
         holder.roles = access.roles;
         Some(access.organisations)
+    } else if let Some(audience) = audience {
+        let access = AudienceAccess::read(identity, &holder, &session, audience, named).await?;
+        holder.roles = access.roles;
+        access.organisations
     } else {
-        let terms = named.narrow(terms);
-        OrganisationsClaim::of_person(identity, &mut holder, &session, terms, audience).await?
+        None
     };
     if let Some(OrganisationsClaim { entries, has_more }) = claim.map(|it| named.filter(it)) {
         answer.organisations = entries;

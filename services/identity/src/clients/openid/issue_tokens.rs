@@ -69,8 +69,7 @@ pub(crate) async fn issue_tokens(
 /// The person must still have access to the application.
 ///
 /// The whole exchange usually takes one query, one call to the organisation service and one update. A token for another
-/// API ([`super::listed_apis`]) takes one more call. Every few minutes, two more statements keep the person's session
-/// from expiring.
+/// application takes one more call. Every few minutes, two more statements keep the person's session from expiring.
 async fn redeem(
     identity: &Identity,
     client_id: &str,
@@ -107,7 +106,7 @@ async fn redeem(
         access_only: false,
         ..grant_request.unwrap_or_default()
     };
-    let mut client = client::authenticate(identity, client_request).await?;
+    let client = client::authenticate(identity, client_request).await?;
     // `sign_in` is the person's sign-in to this application. It is separate from their session at Usher.
     let Grant { generation, session: sign_in, user, last_used_at } = grant?;
     if let Proof::Code { redirect_url, verifier, .. } = &proof {
@@ -128,8 +127,7 @@ async fn redeem(
     let requested_scope =
         if let Proof::RefreshToken { scope, .. } = &proof { scope.as_str() } else { "" };
     let access =
-        token_contents::write(identity, &key, &mut client, &sign_in, target, requested_scope)
-            .await?;
+        token_contents::write(identity, &key, &client, &sign_in, target, requested_scope).await?;
     let sign_in = match replace(identity, generation, sign_in).await? {
         Redemption::Successor(sign_in) => *sign_in,
         // A client that calls several APIs refreshes their tokens concurrently, so one refresh can overtake another.

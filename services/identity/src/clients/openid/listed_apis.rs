@@ -16,7 +16,6 @@ use super::{
 };
 use crate::{
     Identity,
-    authentication::sessions::methods::Methods,
     domain::client_scope::{self, without_api, without_permissions},
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
@@ -146,7 +145,7 @@ impl Target {
             None
         } else if !api.has_access(session) {
             Some(NO_ACCESS)
-        } else if Methods::read(&session.methods).strength() < api.policy.strength {
+        } else if !api.accepts_strength_of(session) {
             Some("the API needs a stronger sign-in; sign in with acr_values or resource")
         } else {
             None

@@ -59,10 +59,7 @@ impl Client {
         let has_access = match session.access_api_id {
             // Each of its access tokens is for that API, which checks access and strength itself.
             Some(id) => Target::listed(self, id).is_some_and(|api| api.gives_access_to(self)),
-            None => {
-                self.has_access(session)
-                    && Methods::read(&session.methods).strength() >= self.policy.strength
-            }
+            None => self.has_access(session) && self.accepts_strength_of(session),
         };
         has_access
             && (!needs_list || self.lists_apis())
@@ -75,6 +72,11 @@ impl Client {
     pub(super) fn has_access(&self, session: &client_session::Model) -> bool {
         let is_open = self.application.open && session.organisation_id.is_none();
         !self.access.is_empty() || is_open
+    }
+
+    /// Returns true if a sign-in meets the application's MFA policy.
+    pub(super) fn accepts_strength_of(&self, session: &client_session::Model) -> bool {
+        Methods::read(&session.methods).strength() >= self.policy.strength
     }
 
     /// Leaves out the access and the roles for which a sign-in is too weak.

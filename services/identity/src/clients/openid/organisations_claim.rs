@@ -8,7 +8,7 @@ use super::{
     client::{self, Client},
     terms::GrantTerms,
 };
-use crate::{Identity, entity::client_session, error::Error};
+use crate::{Identity, error::Error};
 
 /// Size of the claim `organisations` in an access token. Many proxies refuse a header above 8 KiB.
 const MAX_ORGANISATIONS_BYTES: usize = 4 * 1024;
@@ -24,31 +24,6 @@ pub(super) struct OrganisationsClaim {
 impl OrganisationsClaim {
     pub(super) fn of(audience: &Client) -> Self {
         Self { entries: audience.organisations(), has_more: audience.has_more_access }
-    }
-
-    /// Returns the claim for a sign-in that `holder` admits. `None` without the setting, or without an audience.
-    ///
-    /// It leaves out the access for which the sign-in is too weak. A separate API takes a remote call, with the
-    /// `terms` by which `holder` was read.
-    pub(super) async fn of_person(
-        identity: &Identity,
-        holder: &mut Client,
-        session: &client_session::Model,
-        terms: GrantTerms,
-        audience: Option<Uuid>,
-    ) -> Result<Option<Self>, Error> {
-        let audience = audience.filter(|_| holder.application.organisations_claim);
-        let Some(audience) = audience else { return Ok(None) };
-        let claim = |client: &mut Client| {
-            client.retain_access_of(session);
-            Self::of(client)
-        };
-        if audience == holder.id {
-            return Ok(Some(claim(holder)));
-        }
-        let request = GrantTerms { application: audience, ..terms }.request();
-        let mut api = client::find(identity, request).await?;
-        Ok(Some(api.as_mut().map(claim).unwrap_or_default()))
     }
 
     /// Adds the entries that fit to the claims of a token, and `more_organisations` if that leaves some out.

@@ -16,7 +16,8 @@ async fn an_api_reads_the_roles_from_the_access_token_of_its_page() {
     let api = start_api(&company).await;
     let page = start_page(&company, &api, Some(&api.id)).await;
     let ada = company.add_member("ada@example.com").await;
-    company.give_new_role(&page.id, &ada, "reader").await;
+    company.give_new_role(&page.id, &ada, "admin").await;
+    company.give_new_role(&api.id, &ada, "reader").await;
 
     let browser = sign_in(&page).await;
     let known = claims(&browser).await;
@@ -34,7 +35,7 @@ async fn an_api_reads_the_roles_from_the_access_token_of_its_page() {
     assert_eq!(answer, json!({ "refused": "typ" }));
 
     // The next token has the new role.
-    company.give_new_role(&page.id, &ada, "guest").await;
+    company.give_new_role(&api.id, &ada, "guest").await;
     browser.press("Refresh").await;
     let refusal = json!({ "status": 403, "body": { "refused": "roles" } });
     assert_eq!(claims(&browser).await["api"], refusal);

@@ -21,7 +21,7 @@ async fn only_the_api_in_aud_introspects_a_jwt_access_token() {
         "aud": api.id,
         "client_id": shop.id,
         "scope": "openid email",
-        "roles": ["editor"],
+        "roles": [],
         "organisation_id": scene.trust,
         "iat": claims["iat"],
         "exp": claims["iat"].as_i64().expect("a time") + 600,
@@ -43,11 +43,11 @@ async fn only_the_api_in_aud_introspects_a_jwt_access_token() {
     assert_eq!(scene.introspect(&shop, &tokens.refresh).await["active"], true);
 
     // An API that asks learns of changes at once.
-    scene.grant(&shop, &scene.trust, "user").await;
+    scene.grant(&api, &scene.trust, "user").await;
     assert_eq!(scene.introspect(&api, &tokens.access).await["roles"], json!(["user"]));
     let path = format!("/api/applications/{}", shop.id);
 
-    // With the setting, `organisations` has the roles in the API, and `roles` still those in the shop.
+    // With the setting, `organisations` has the roles in the API too.
     assert_eq!(answer.get("organisations"), None);
     scene.owner.patch(&path, &json!({ "organisations_claim": true })).await.expect(200);
     scene.grant(&api, &scene.trust, "admin").await;
@@ -57,7 +57,7 @@ async fn only_the_api_in_aud_introspects_a_jwt_access_token() {
     }]);
     for claims in [claims_of(&token), scene.introspect(&api, &token).await] {
         assert_eq!(claims["organisations"], expected);
-        assert_eq!(claims["roles"], json!(["user"]));
+        assert_eq!(claims["roles"], json!(["admin", "user"]));
         assert_eq!(claims.get("kind"), None);
     }
     scene.owner.patch(&path, &json!({ "scopes": ["openid"] })).await.expect(200);

@@ -9,7 +9,6 @@ use crate::{
         client::Client,
         keys,
         listed_apis::{self, ApiAccess, NOT_LISTED, Target},
-        organisations_claim::OrganisationsClaim,
         terms::GrantTerms,
     },
     domain::{
@@ -36,7 +35,7 @@ pub(super) struct ScopedToken {
 pub(super) async fn write(
     identity: &Identity,
     key: &keys::Key,
-    client: &mut Client,
+    client: &Client,
     session: &client_session::Model,
     target: TokenTarget,
     wanted: &str,
@@ -71,9 +70,7 @@ pub(super) async fn write(
             });
         }
     }
-    let terms = GrantTerms::of(session);
-    let claim = OrganisationsClaim::of_person(identity, client, session, terms, audience).await?;
-    let token = access_token::write(identity, key, client, session, narrowed, claim.as_ref())?;
+    let token = access_token::write(identity, key, client, session, narrowed).await?;
     Ok(ScopedToken { token, scope: without_permissions(granted) })
 }
 

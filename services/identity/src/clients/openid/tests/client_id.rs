@@ -59,7 +59,7 @@ async fn a_text_client_id_names_the_client_from_sign_in_to_logout(test_infra: Te
     let tokens = scene.issue(by(WEB)).await.unwrap();
     assert!(introspect(&scene, WEB, &tokens.refresh_token).await.active);
     let user_id = scene.user_info(&tokens.access_token).await.unwrap().sub;
-    assert_eq!(scene.fixture.organisations().client_lookups, 2);
+    assert_eq!(scene.fixture.organisations().client_lookups, 3);
 
     assert_eq!(scene.verify(&tokens.id_token).await["aud"], WEB);
     let claims = scene.verify_as("at+jwt", &tokens.access_token).await;

@@ -9,6 +9,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     the_organisations_of_a_jwt_are_those_of_its_audience,
     #[long_on_postgres]
+    the_roles_of_a_jwt_are_those_of_its_audience,
+    #[long_on_postgres]
     attributes_displace_no_entry_from_a_jwt,
     #[long_on_postgres]
     named_attributes_need_only_the_scope_profile,
@@ -70,6 +72,42 @@ async fn the_organisations_of_a_jwt_are_those_of_its_audience(test_infra: TestIn
     set_shop_access(Vec::new());
     let answer = introspect(&scene, SHOP, &token).await;
     assert!(answer.active && answer.has_organisations && answer.organisations.is_empty());
+}
+
+async fn the_roles_of_a_jwt_are_those_of_its_audience(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    for client in scene.fixture.organisations().clients.values_mut() {
+        client.application.organisation_id = access(1).organisation_id;
+    }
+    scene.change(|portal| {
+        portal.application.jwt_access_tokens = true;
+        portal.application.id_token_claims = true;
+        portal.access[0].roles = vec!["admin".to_owned()];
+    });
+    let mut tokens = scene.sign_in("openid").await;
+    assert_eq!(scene.verify_as("at+jwt", &tokens.access_token).await["roles"], json!(["admin"]));
+
+    scene.change(|portal| portal.application.api_application_id = SHOP.to_owned());
+    for (at_shop, expected) in [(vec![access(1)], &["user"][..]), (Vec::new(), &[])] {
+        scene.fixture.organisations().clients.get_mut(SHOP).unwrap().access = at_shop;
+        tokens = scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
+        assert_eq!(scene.verify(&tokens.id_token).await["roles"], json!(["admin"]));
+        for token in [&tokens.access_token, &scene.sign_in("openid").await.access_token] {
+            assert_eq!(scene.verify_as("at+jwt", token).await["roles"], json!(expected));
+            // Naming an organisation does not change the flat roles.
+            for organisation_id in [String::new(), access(2).organisation_id] {
+                let request = IntrospectTokenRequest {
+                    client_id: SHOP.to_owned(),
+                    client_secret: format!("the secret of {SHOP}"),
+                    token: token.clone(),
+                    organisation_id,
+                };
+                let answer = scene.fixture.open_id().introspect_token(request).await.unwrap();
+                assert!(answer.get_ref().active);
+                assert_eq!(answer.into_inner().roles, expected);
+            }
+        }
+    }
 }
 
 async fn attributes_displace_no_entry_from_a_jwt(test_infra: TestInfra) {
