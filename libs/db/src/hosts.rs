@@ -4,18 +4,14 @@ pub(crate) mod postgres_url;
 
 use std::{
     io::ErrorKind,
-    sync::{
-        Once,
-        atomic::{AtomicUsize, Ordering},
-    },
+    sync::atomic::{AtomicUsize, Ordering},
     time::Duration,
 };
 
 use futures::{StreamExt as _, stream::FuturesUnordered};
 use sea_orm::{ConnAcquireErr, DbErr, RuntimeErr};
 use sqlx::{
-    ConnectOptions as _, Connection as _, Executor as _, PgConnection,
-    postgres::{PgConnectOptions, PgSslMode},
+    ConnectOptions as _, Connection as _, Executor as _, PgConnection, postgres::PgConnectOptions,
 };
 use tokio::time::{Instant, sleep, timeout_at};
 
@@ -35,13 +31,6 @@ const PREPARED_STATEMENTS: usize = 250;
 /// With the default cost, which is for hard disks, a few keys make PostgreSQL read thousands of rows. JIT compilation
 /// takes longer than Usher's statements run. These are no startup options, because PgBouncer refuses unknown ones.
 const PLANNER_SETTINGS: &str = "SET random_page_cost = 1.1; SET jit = off";
-
-static UNVERIFIED: Once = Once::new();
-
-/// Returns true if this process has skipped the verification of PostgreSQL, because its certificate is a CA.
-pub fn has_skipped_verification() -> bool {
-    UNVERIFIED.is_completed()
-}
 
 /// The hosts in `database_url`.
 pub(crate) struct Hosts {
@@ -112,22 +101,7 @@ impl Hosts {
     /// Returns `None` if the host is read-only, and there are others.
     async fn connect_to(&self, index: usize) -> sqlx::Result<Option<PgConnection>> {
         let options = self.url.with_tls(self.options[index].clone(), index).await?;
-        let mut connection = match options.connect().await {
-            Err(error) if is_ca_certificate(&error) => {
-                if !Box::pin(self.url.accepts_self_signed(&self.options[index])).await? {
-                    return Err(error);
-                }
-                // Releases up to 0.3.0 verified nothing in this mode, so this set-up must keep working.
-                UNVERIFIED.call_once(|| {
-                    tracing::warn!(
-                        "PostgreSQL's certificate is itself a CA, so connections are encrypted but not verified: \
-                         issue it again as in docs/setup/postgresql.md"
-                    );
-                });
-                Box::pin(options.clone().ssl_mode(PgSslMode::Require).connect()).await?
-            }
-            outcome => outcome?,
-        };
+        let mut connection = options.connect().await?;
         connection.execute(PLANNER_SETTINGS).await?;
         if self.options.len() > 1 {
             let read_only = sqlx::query_scalar::<_, String>("SHOW transaction_read_only");
@@ -137,11 +111,6 @@ impl Hosts {
         }
         Ok(Some(connection))
     }
-}
-
-/// Returns true if the server's certificate was refused because it is marked as a CA.
-pub(crate) fn is_ca_certificate(error: &sqlx::Error) -> bool {
-    matches!(error, sqlx::Error::Io(cause) if cause.to_string().contains("CaUsedAsEndEntity"))
 }
 
 /// Returns true if the server is not running, is starting, or has too many connections.

@@ -38,7 +38,7 @@ pub use cached_query::CachedQuery;
 pub use connect::{Database, DatabaseUrl, Engine};
 pub use connection::{Connection, cte};
 pub use count::{count, last_24_hours, period_of};
-pub use hosts::{TIME_LIMITS, has_skipped_verification};
+pub use hosts::TIME_LIMITS;
 pub use insert::{ROWS_PER_INSERT, insert_all, insert_where};
 pub use lateral_join::{
     among, by_keys, filter_first, has_word, key_table, lateral_join, ordered_join,

@@ -147,13 +147,6 @@ async fn run_checks(
         process::check(&infra.settings, management, should_run),
         cache_first,
     );
-    if db::has_skipped_verification() {
-        findings.push(Finding::warning(
-            "database certificate",
-            "it is itself a CA, so connections are encrypted but not verified",
-            "issue it again as in docs/setup/postgresql.md, and set sslmode=verify-full",
-        ));
-    }
     findings.extend(tables.into_iter().chain(broker).chain(cache).chain(mail).chain(proxies));
     findings.extend(secrets::check_key(&infra).await);
     findings.extend(services.into_iter().chain(process));

@@ -3,7 +3,6 @@
 //! sqlx gets only the parameters that it knows, because it logs all others with their values. Unlike in libpq, names
 //! have any case, sqlx's spellings count, and `+` in a parameter is a space.
 
-mod self_signed;
 #[cfg(test)]
 mod tests;
 mod tls;

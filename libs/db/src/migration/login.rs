@@ -9,7 +9,7 @@ use std::io::ErrorKind;
 use sea_orm::{ConnectionTrait, DbErr, RuntimeErr, Statement};
 
 use super::MigrationError;
-use crate::{hosts::is_ca_certificate, reported};
+use crate::reported;
 
 /// Parts of PgBouncer's messages for a login that cannot succeed. It has one code for these and for outages.
 const POOLER_REFUSALS: [&str; 8] = [
@@ -55,7 +55,7 @@ pub(super) fn explain(error: DbErr) -> MigrationError {
             sqlx::Error::Io(cause) if cause.kind() == ErrorKind::NotFound => {
                 return unavailable("database_url names a file that does not exist");
             }
-            cause if is_ca_certificate(cause) => {
+            sqlx::Error::Io(cause) if cause.to_string().contains("CaUsedAsEndEntity") => {
                 return unavailable(
                     "PostgreSQL's certificate is itself a CA, so Usher cannot verify it. \
                      Issue it again with `-addext basicConstraints=CA:FALSE`, as in docs/setup/postgresql.md. \

@@ -1,9 +1,8 @@
 //! libpq's rules for TLS that sqlx lacks.
 //!
 //! `sslrootcert=system` adds the system's CAs, and refuses a mode below `verify-full`. With a CA file, `require` acts
-//! as `verify-ca`, except as in `self_signed`; without one, it checks nothing. `allow` and Unix sockets do not
-//! encrypt. `~/.postgresql` is not read.
-//! `PGSSLMODE` and `PGSSLROOTCERT` give the defaults.
+//! as `verify-ca`; without one, it checks nothing. `allow` and Unix sockets do not encrypt. `~/.postgresql` is not
+//! read. `PGSSLMODE` and `PGSSLROOTCERT` give the defaults.
 
 use std::{env, net::IpAddr, path::Path, sync::LazyLock};
 
@@ -105,7 +104,7 @@ impl PostgresUrl {
     }
 
     /// Returns a parameter, or else its environment variable, such as `PGSSLMODE`.
-    pub(super) fn get_or_variable(&self, name: &str) -> Option<String> {
+    fn get_or_variable(&self, name: &str) -> Option<String> {
         let variable = || env::var(format!("PG{}", name.to_uppercase())).ok();
         self.get(name).map(Into::into).or_else(variable).filter(|it| !it.is_empty())
     }
