@@ -34,6 +34,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
+pub use backup::prune_backups;
 pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;

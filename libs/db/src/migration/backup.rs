@@ -7,16 +7,45 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use sea_orm::{ConnectionTrait as _, Statement};
+use kernel::{Duration, Time};
+use sea_orm::{ConnectionTrait as _, DbErr, Statement};
 
 use super::MigrationError;
 use crate::Database;
 
+/// Retention of the copy that a migration makes of an SQLite file.
+const BACKUP_RETENTION: Duration = Duration::days(14);
+
+/// Deletes the copies of a service's file that are older than [`BACKUP_RETENTION`], because no erasure reaches them.
+pub fn prune_backups(folder: &Path, service: &str, now: Time) -> Result<(), DbErr> {
+    let prune = || -> io::Result<()> {
+        for path in copies(folder, service)? {
+            if Time::from(fs::metadata(&path)?.modified()?) <= now - BACKUP_RETENTION {
+                fs::remove_file(path)?;
+            }
+        }
+        Ok(())
+    };
+    prune().map_err(|error| DbErr::Custom(format!("{service}-format-*.db is not deleted: {error}")))
+}
+
+/// Returns the copies of a service's file, with the logs that SQLite has put beside them.
+fn copies(folder: &Path, service: &str) -> io::Result<Vec<PathBuf>> {
+    let prefix = format!("{service}-format-");
+    let mut copies = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        let is_sqlite = [".db", ".db-wal", ".db-shm"].iter().any(|end| name.ends_with(end));
+        if name.starts_with(&prefix) && is_sqlite {
+            copies.push(folder.join(name));
+        }
+    }
+    Ok(copies)
+}
+
 /// A copy of a service's file, in the same folder.
 pub(super) struct Backup {
     path: PathBuf,
-    /// The beginning of the names of all copies of this file.
-    prefix: String,
 }
 
 impl Backup {
@@ -44,7 +73,7 @@ impl Backup {
                 Err(error) => return Err(MigrationError::Copy { path, cause: error.to_string() }),
             }
         };
-        let backup = Self { path, prefix };
+        let backup = Self { path };
         match backup.write(database, &file).await {
             Ok(()) => Ok(backup),
             Err(cause) => {
@@ -85,14 +114,11 @@ impl Backup {
     }
 
     /// Deletes the copies of earlier upgrades, and returns the path of this one.
-    pub(super) fn keep_only(self) -> PathBuf {
-        let folder = self.path.parent().map(fs::read_dir);
-        let entries = folder.and_then(io::Result::ok).into_iter().flatten().flatten();
-        for entry in entries.filter(|entry| entry.path() != self.path) {
-            if entry.file_name().to_str().is_some_and(|name| name.starts_with(&self.prefix)) {
-                // A copy that stays does no harm.
-                let _ = fs::remove_file(entry.path());
-            }
+    pub(super) fn keep_only(self, folder: &Path, service: &str) -> PathBuf {
+        // A copy that stays now is pruned later.
+        for path in copies(folder, service).into_iter().flatten().filter(|path| *path != self.path)
+        {
+            let _ = fs::remove_file(path);
         }
         self.path
     }

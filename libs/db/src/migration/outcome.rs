@@ -161,7 +161,7 @@ impl fmt::Display for Migration {
         match kept {
             None => Ok(()),
             Some(BackupLocation::File(path)) => {
-                write!(f, "; the old data are in {}", path.display())
+                write!(f, "; for 14 days, the old data are in {}", path.display())
             }
             Some(BackupLocation::Schema(name)) => write!(
                 f,

@@ -154,16 +154,18 @@ async fn migrate_once(
     let changed = change(database, tables, version).await;
     // Another process may have migrated in the meantime.
     let is_changed = matches!(changed, Ok(Some(from)) if from < tables.newest());
-    let kept = match backup {
-        Some(backup) if is_changed => Some(BackupLocation::File(backup.keep_only())),
-        Some(backup) => {
+    let kept = match (backup, url) {
+        (Some(backup), DatabaseUrl::Sqlite(folder)) if is_changed => {
+            Some(BackupLocation::File(backup.keep_only(folder, service)))
+        }
+        (Some(backup), _) => {
             backup.remove();
             None
         }
-        None if before == Some(0) && is_changed => {
+        (None, _) if before == Some(0) && is_changed => {
             Some(BackupLocation::Schema(tables.schema_of_format_0()))
         }
-        None => None,
+        (None, _) => None,
     };
     Ok(Migration { service, from: changed?, to: tables.newest(), kept })
 }

@@ -277,6 +277,25 @@ async fn an_embedded_database_is_copied_before_a_step() {
     assert_eq!(copies.len(), 1);
 }
 
+#[test]
+fn the_copies_of_any_release_are_deleted_after_14_days() {
+    let folder = tempfile::tempdir().unwrap();
+    let copies = ["test-format-0.db", "test-format-5-2.db", "test-format-5-2.db-wal"];
+    let others = ["test.db", "test.db-wal", "other-format-5.db", "test-format-5.db.gpg"];
+    let made_at = kernel::Time::UNIX_EPOCH + kernel::Duration::days(20_000);
+    for name in copies.iter().chain(&others) {
+        let file = std::fs::File::create(folder.path().join(name)).unwrap();
+        file.set_modified(made_at.into()).unwrap();
+    }
+    let exists = |name| folder.path().join(name).exists();
+    for (days, is_kept) in [(13, true), (14, false)] {
+        let now = made_at + kernel::Duration::days(days);
+        db::migration::prune_backups(folder.path(), "test", now).unwrap();
+        assert_eq!(copies.map(exists), [is_kept; 3], "{days}");
+        assert_eq!(others.map(exists), [true; 4], "{days}");
+    }
+}
+
 /// Without the time limit, everybody would wait until the long transaction has ended.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL: cargo xtask test"]

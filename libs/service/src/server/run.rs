@@ -277,6 +277,13 @@ fn common_timers(
             Box::pin(attempts::prune(it, now - INBOX_RETENTION))
         }));
     }
+    if let DatabaseUrl::Sqlite(folder) = &infra.settings.database_url {
+        let state = (folder.clone(), service, clock.clone());
+        let name = format!("{service}.backups-prune");
+        timers.push(Timer::hourly(&name, state, |(folder, service, clock)| {
+            Box::pin(async { db::migration::prune_backups(folder, service, clock.now()) })
+        }));
+    }
     timers
 }
 
