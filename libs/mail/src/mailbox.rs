@@ -114,6 +114,26 @@ impl Mailbox {
         })
     }
 
+    /// Returns the identifier of each email with its `Message-ID`, which an SMS lacks.
+    pub fn message_ids(&self) -> io::Result<Vec<(Uuid, Option<String>)>> {
+        let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        let read = |id| {
+            let raw = std::fs::read(self.directory.join(format!("{id}.eml")))?;
+            let mail = MessageParser::default().parse(&raw);
+            Ok((id, mail.and_then(|mail| mail.message_id().map(str::to_owned))))
+        };
+        self.mails()?.into_iter().map(read).collect()
+    }
+
+    /// Deletes an email, if it exists.
+    pub fn remove(&self, id: Uuid) -> io::Result<()> {
+        let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        match std::fs::remove_file(self.directory.join(format!("{id}.eml"))) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed,
+        }
+    }
+
     /// Returns the identifiers of all emails, oldest first (they are UUIDv7).
     fn mails(&self) -> std::io::Result<Vec<Uuid>> {
         let mut ids = Vec::new();

@@ -15,6 +15,7 @@ pub(crate) mod get_cause;
 pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod prune;
+mod prune_mailbox;
 pub(crate) mod receive_webhook;
 pub(crate) mod record;
 pub(crate) mod recover;

@@ -11,7 +11,7 @@ use prost::Message as _;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Caller;
 
-use super::publish;
+use super::{prune_mailbox::prune_mailbox, publish};
 use crate::{
     Notification,
     domain::{delivery::Reason, template::Template},
@@ -36,7 +36,7 @@ const WITHOUT_ACCOUNT: [Template; 5] = [
     Template::VerificationCode,
 ];
 
-/// Deletes the deliveries to an erased person, and hashes the addresses of their suppressions.
+/// Deletes the deliveries to an erased person, also from the mailbox, and hashes the addresses of their suppressions.
 ///
 /// Only the organisation service may call it. Each batch is committed, so a call that is cut off is continued by the
 /// next one. Event: `notification.delivery.suppressed.v1` for each email that was still to be sent.
@@ -68,6 +68,7 @@ pub(crate) async fn erase_deliveries(
     for email in &recipients {
         is_done &= erase_recipient(notification, &person, email).await?;
     }
+    prune_mailbox(notification).await?;
     let other_user_ids = find_other_users(database.read(), &person).await?;
     Ok(EraseDeliveriesResponse { is_done, other_user_ids })
 }

@@ -4,6 +4,7 @@ use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
 };
 
+use super::prune_mailbox::prune_mailbox;
 use crate::{
     Notification,
     entity::{
@@ -34,13 +35,14 @@ pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
             .limit(BATCH_SIZE);
         let old: Vec<Uuid> = old.into_tuple().all(&*tx).await?;
         if old.is_empty() {
-            return Ok(());
+            break;
         }
         let attempts = attempt::Column::DeliveryId.is_in(old.iter().copied());
         attempt::Entity::delete_many().filter(attempts).exec(&*tx).await?;
         Entity::delete_many().filter(Column::Id.is_in(old)).exec(&*tx).await?;
         tx.commit().await?;
     }
+    prune_mailbox(notification).await
 }
 
 #[cfg(test)]

@@ -19,6 +19,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     an_erasure_names_other_accounts_from_the_time_of_the_address,
     an_erasure_without_addresses_finds_deliveries_by_identifiers,
+    the_mailbox_forgets_the_emails_of_an_erased_person,
     a_hashed_suppression_still_suppresses_and_can_be_lifted,
     #[long_on_postgres]
     the_hash_of_an_address_survives_key_rotations,
@@ -192,4 +193,30 @@ async fn a_hashed_suppression_keeps_both_reasons(test_infra: TestInfra) {
     let hash = fixture.notification.suppression_key.hash(ADA);
     let entry = suppression::find(fixture.notification.database.read(), &hash).await.unwrap();
     assert_eq!(entry.map(|it| (it.reason, it.further_reason)), Some((Bounced, Some(Manual))));
+}
+
+async fn the_mailbox_forgets_the_emails_of_an_erased_person(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let Some(mail::Mail::Mailbox(mailbox)) = &fixture.notification.mail else { panic!() };
+    let folder = fixture.test_infra.folder().join("mailbox");
+    std::fs::create_dir_all(&folder).unwrap();
+    let receive = |subject: &str, delivery: Delivery| {
+        let text = format!("Message-ID: {}\r\nSubject: {subject}\r\n\r\nHi", delivery.message_id);
+        std::fs::write(folder.join(format!("{}.eml", fixture.id())), text).unwrap();
+    };
+    let subjects = || {
+        let emails = mailbox.list(None, 10).unwrap().into_iter();
+        Vec::from_iter(emails.map(|email| email.subject))
+    };
+    receive("To the earlier holder", send(&fixture, fixture.new_mail()).await);
+    fixture.pass(Duration::minutes(1));
+    receive("To Ada", send(&fixture, fixture.new_mail()).await);
+    mail::Sms::Mailbox(mailbox.clone()).send(fixture.id(), "+447700900123", "1").await.unwrap();
+
+    let request = erasure_of_holder(&fixture);
+    assert!(erase(&fixture, request.clone()).await);
+    assert_eq!(subjects(), ["Text message", "To the earlier holder"]);
+    fixture.pass(Duration::hours(2));
+    assert!(erase(&fixture, request).await);
+    assert_eq!(subjects(), ["To the earlier holder"]);
 }

@@ -20,6 +20,9 @@ Erasure does not reach backups, sent emails or the copies that applications keep
 something else, even if the person wrote them: a message to another invitee, the reason for deciding another \
 person's request, a template, a reply-to address, a key of `usher apply`, or the name of \
 an organisation, group or file.
+
+The built-in mailbox forgets the emails and SMS to the person. The copies of SQLite files that a migration makes are \
+[deleted after 14 days](../operate/retention.md#files-of-usher-up).
 ";
 
 #[test]
