@@ -46,6 +46,11 @@ pub(crate) const RESET_REQUESTS_PER_ROOT: RateLimit =
 /// Streams of changes that one caller opens. Each ends with its token, so this also bounds the open ones.
 pub(crate) const STREAMS: RateLimit =
     RateLimit::new("streams", 100, RateLimit::MINUTE, CountLocally);
+/// Expired plain cursors of one caller. Beyond that, all their plain cursors count as expired.
+///
+/// Otherwise a tenant could guess positions in the change feed, and so count the changes of others.
+pub(crate) const EXPIRED_PLAIN_CURSORS: RateLimit =
+    RateLimit::new("plain-cursors", 10, RateLimit::DAY, CountLocally);
 /// Test webhooks that one caller sends.
 pub(crate) const TEST_WEBHOOKS: RateLimit =
     RateLimit::new("test-webhooks", 10, RateLimit::MINUTE, CountLocally);

@@ -30,6 +30,9 @@ pub(crate) struct Organisations {
     pub link_key: SealKey,
     pub join_link_key: SealKey,
     pub callback_key: SealKey,
+    pub cursor_key: SealKey,
+    /// The second in which the upgrade gate was last asked, and whether it blocked opaque cursors.
+    pub cursor_gate: Arc<tokio::sync::Mutex<(i64, bool)>>,
     pub public_url: String,
     pub max_depth: i32,
     pub api_credentials_per_root: i32,
@@ -71,6 +74,8 @@ impl Organisations {
             link_key: infra.seal_key("invitation-link"),
             join_link_key: infra.seal_key("join-link"),
             callback_key: infra.seal_key("callback"),
+            cursor_key: infra.seal_key("feed-cursor"),
+            cursor_gate: Arc::default(),
             public_url: infra.settings.public_url.clone(),
             max_depth: i32::try_from(infra.settings.organisation_depth)?,
             api_credentials_per_root: i32::try_from(infra.settings.api_credentials_per_root)?,

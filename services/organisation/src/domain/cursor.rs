@@ -2,13 +2,16 @@ use std::fmt;
 
 use kernel::{Malformed, Time};
 
-/// A position in the change feed. Its text has a fixed length, so that texts sort like positions.
+/// A position in the change feed.
+///
+/// Its plain text has a fixed length, so that texts sort like positions. That text counts the changes of all tenants,
+/// so it is for events, which cover the whole platform. Followers get [`crate::outbound::feed::opaque_cursor`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cursor {
     /// The sequence of the last change that was passed. 0 before the first.
     pub sequence: i64,
     /// The time of that change, in seconds. After a restore from a backup, another change can have the sequence.
-    seconds: i64,
+    pub seconds: i64,
 }
 
 impl Cursor {

@@ -7,6 +7,7 @@
 
 pub(crate) mod follower;
 pub(crate) mod list;
+pub(crate) mod opaque_cursor;
 pub(crate) mod seal;
 #[cfg(test)]
 mod tests;

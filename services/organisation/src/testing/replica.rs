@@ -38,7 +38,6 @@ impl Replica {
         };
         let page = self.reader.changes().list_changes(request).await?.into_inner();
         for change in page.changes {
-            assert!(change.cursor > self.cursor && change.cursor <= page.cursor, "{change:?}");
             self.cursor.clone_from(&change.cursor);
             self.apply(change).await?;
         }

@@ -1,12 +1,15 @@
 //! Reads the feed for one caller and subtree.
 
-use api::organisation::v1::ListChangesResponse;
-use kernel::{Fields, Malformed, parse_id};
+use std::time::{Duration, Instant};
+
+use api::organisation::v1::{Change, ListChangesResponse};
+use kernel::{Fields, Malformed, SealKey, parse_id};
 use sea_orm::{
     Condition, ExprTrait as _, Iterable as _, JoinType, QueryOrder as _, QuerySelect as _,
     QueryTrait as _, entity::prelude::*,
 };
 
+use super::opaque_cursor;
 use crate::{
     Organisations,
     domain::{
@@ -21,10 +24,13 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
+    rate_limits::EXPIRED_PLAIN_CURSORS,
 };
 
-/// How many entries one page looks at. It keeps the query short if few of them lie in the subtree.
+/// How many entries one query looks at. It keeps the query short if few of them lie in the subtree.
 const WINDOW: i64 = 10_000;
+/// The time after which a page ends. If it ended with its window, pages would count the changes of other tenants.
+const PAGE_TIME: Duration = Duration::from_secs(1);
 
 /// A caller's position in the feed of a subtree.
 pub(super) struct Follower {
@@ -33,21 +39,27 @@ pub(super) struct Follower {
     kinds: Vec<Kind>,
     /// `None` begins at the end.
     after: Option<Cursor>,
+    /// True if the caller has sent `after` as plain text, which can be a guess.
+    is_plain: bool,
 }
 
 impl Follower {
     pub(super) fn parse(
         fields: &mut Fields,
+        key: &SealKey,
         organisation_id: &str,
         after: &str,
         kinds: &[i32],
     ) -> Option<Self> {
         let organisation = fields.read("organisation_id", parse_id(organisation_id));
-        let after = fields.read_optional("after", after, Cursor::parse);
+        let opaque = opaque_cursor::read(key, after);
+        let is_plain = opaque.is_none() && !after.is_empty();
+        let after =
+            fields.read_optional("after", after, |text| opaque.map_or(Cursor::parse(text), Ok));
         let known = |number: &i32| Kind::iter().find(|it| i32::from(it.to_proto()) == *number);
         let kinds: Option<Vec<_>> = kinds.iter().map(known).collect();
         let kinds = fields.read("kinds", kinds.ok_or(Malformed("kinds of changes")));
-        Some(Self { organisation: organisation?, kinds: kinds?, after: after? })
+        Some(Self { organisation: organisation?, kinds: kinds?, after: after?, is_plain })
     }
 
     /// Returns the next changes, and moves past them.
@@ -58,40 +70,56 @@ impl Follower {
         page_size: u64,
     ) -> Result<ListChangesResponse, Error> {
         let database = service.database.read();
-        let until = self.after.map_or(i64::MAX, |after| after.sequence.saturating_add(WINDOW));
-        let end = feed_entry::last(database, until).await?;
-        let end = end.map(|last| last.cursor()).unwrap_or_default();
+        let is_opaque = opaque_cursor::is_enabled(service).await?;
+        let end = last_cursor(database, i64::MAX).await?;
         // The rights are read second, so the caller gets no change from after losing them.
         let rights = service.rights(call, database, self.organisation).await?;
         let kinds = self.readable_kinds(&rights)?;
         let after = self.after.unwrap_or(end);
+        if std::mem::take(&mut self.is_plain) && is_opaque {
+            limit_guesses(service, call, after).await?;
+        }
         let sees_archived = rights.allow(Permission::OrganisationsArchive);
-        let rows = self
-            .select(kinds, sees_archived)
-            .filter(Column::Sequence.gt(after.sequence))
-            .filter(Column::Sequence.lte(end.sequence))
-            .limit(page_size)
-            .select_also(organisation::Entity)
-            .all(database)
-            .await?;
+        let begun = Instant::now();
+        let mut rows = Vec::new();
+        let mut passed = after.sequence;
+        while passed < end.sequence
+            && (rows.len() as u64) < page_size
+            && begun.elapsed() < PAGE_TIME
+        {
+            let until = Ord::min(end.sequence, passed + WINDOW);
+            let window = self
+                .select(kinds.clone(), sees_archived)
+                .filter(Column::Sequence.gt(passed))
+                .filter(Column::Sequence.lte(until))
+                .limit(page_size - rows.len() as u64);
+            rows.extend(window.select_also(organisation::Entity).all(database).await?);
+            passed = until;
+        }
+        let last_of_full_page = rows.last().filter(|_| rows.len() as u64 == page_size);
+        let has_more = last_of_full_page.is_some() || passed < end.sequence;
+        let cursor = match last_of_full_page {
+            Some((last, _)) => last.cursor(),
+            None if has_more => last_cursor(database, passed).await?,
+            None => end,
+        };
         // Entries are pruned in their order. If that of the cursor exists now, none was missing above.
         if !exists(database, after).await? {
             return Err(Error::CursorExpired);
         }
-        let last_of_full_page = rows.last().filter(|_| rows.len() as u64 == page_size);
-        let cursor = last_of_full_page.map_or(end, |(last, _)| last.cursor());
         self.after = Some(cursor);
+        let text = |cursor: Cursor| match is_opaque {
+            true => opaque_cursor::write(&service.cursor_key, cursor),
+            false => cursor.to_string(),
+        };
         let show = |(entry, place): (feed_entry::Model, Option<organisation::Model>)| {
             let is_hidden = place.is_none_or(|it| !sees_archived && it.archived_by.is_some());
             let is_gone = entry.is_gone || is_hidden;
             let needs_listing = entry.needs_listing && !is_gone;
-            feed_entry::Model { is_gone, needs_listing, ..entry }.to_proto()
+            Change { cursor: text(entry.cursor()), is_gone, needs_listing, ..entry.to_proto() }
         };
-        Ok(ListChangesResponse {
-            changes: rows.into_iter().map(show).collect(),
-            cursor: cursor.to_string(),
-            has_more: cursor != end || end.sequence == until,
-        })
+        let changes = rows.into_iter().map(show).collect();
+        Ok(ListChangesResponse { changes, cursor: text(cursor), has_more })
     }
 
     /// Returns the kinds to read. Organisations are always among them, because their contents go with them.
@@ -145,6 +173,24 @@ fn permission_for(kind: Kind) -> Permission {
         Kind::Membership | Kind::ApplicationAccess => Permission::MembersRead,
         Kind::Invitation => Permission::InvitationsRead,
     }
+}
+
+/// Refuses a plain cursor that has expired, and any other once the caller has sent too many of those.
+async fn limit_guesses(service: &Organisations, call: &Call, cursor: Cursor) -> Result<(), Error> {
+    let counters = service.cache.counters();
+    let key = EXPIRED_PLAIN_CURSORS.key(call.subject);
+    let may_try = counters.value(&key).await < EXPIRED_PLAIN_CURSORS.maximum;
+    if may_try && exists(service.database.read(), cursor).await? {
+        return Ok(());
+    }
+    counters.count(&key, EXPIRED_PLAIN_CURSORS.window).await;
+    Err(Error::CursorExpired)
+}
+
+/// Returns the cursor of the last entry whose sequence is at most `until`, or else the very first cursor.
+async fn last_cursor(connection: &db::Connection, until: i64) -> Result<Cursor, DbErr> {
+    let last = feed_entry::last(connection, until).await?;
+    Ok(last.map(|last| last.cursor()).unwrap_or_default())
 }
 
 /// Returns true if the feed has the entry of a cursor, or for the very first cursor all entries.

@@ -18,7 +18,8 @@ pub(crate) async fn list(
 ) -> Result<ListChangesResponse, Error> {
     let ListChangesRequest { organisation_id, after, page_size, kinds } = request;
     let mut fields = Fields::default();
-    let follower = Follower::parse(&mut fields, &organisation_id, &after, &kinds);
+    let follower =
+        Follower::parse(&mut fields, &service.cursor_key, &organisation_id, &after, &kinds);
     let size = u64::try_from(page_size).ok().filter(|size| *size <= MAX_CHANGES);
     let size =
         fields.read("page_size", size.ok_or(Malformed("1 to 1000, or 0 for the default of 100")));

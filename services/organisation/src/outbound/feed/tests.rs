@@ -2,11 +2,12 @@ mod derived;
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use sea_orm::{ColumnTrait as _, EntityTrait as _};
+use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, IntoActiveModel as _};
 use testkit::{TestInfra, eventually};
 use tonic::{Code, Status, Streaming};
 
 use crate::{
+    domain::cursor::Cursor,
     entity::{feed_entry, feed_queue, organisation},
     testing::{Account, TestService, metadata, reason, violations},
     tree::organisations::tests::{move_organisation, preview},
@@ -17,6 +18,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_follower_hears_of_a_departure_even_if_the_old_parent_has_left_too,
     a_cursor_expires_only_if_changes_after_it_are_lost,
+    a_response_does_not_count_the_changes_of_other_tenants,
+    a_plain_cursor_works_but_cannot_be_guessed,
     #[long_on_postgres]
     a_stream_goes_on_until_the_caller_loses_its_right,
     #[long_on_postgres]
@@ -186,6 +189,75 @@ async fn a_cursor_expires_only_if_changes_after_it_are_lost(test_infra: TestInfr
     fixture.pass(Duration::minutes(1));
     fixture.member("eve@example.com", &root, &["user"]).await;
     assert_eq!(reason(list(&fixture, &owner, after(&root, &newest)).await), "CURSOR_EXPIRED");
+}
+
+async fn last_entry(fixture: &TestService) -> feed_entry::Model {
+    fixture.seal_feed().await;
+    feed_entry::last(fixture.service.database.read(), i64::MAX).await.unwrap().unwrap()
+}
+
+async fn a_response_does_not_count_the_changes_of_other_tenants(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Trust").await;
+    fixture.root("Other").await;
+    let start = cursor(&fixture, &owner, &root).await;
+    assert_ne!(cursor(&fixture, &owner, &root).await, start, "equal cursors show an idle platform");
+
+    // This entry of the other tenant stands for more than one query looks at.
+    let last = last_entry(&fixture).await;
+    let later = feed_entry::Model { sequence: last.sequence + 15_000, ..last }.into_active_model();
+    let insert = feed_entry::Entity::insert(later);
+    insert.exec_without_returning(fixture.service.database.write()).await.unwrap();
+    fixture.member("ada@example.com", &root, &["user"]).await;
+
+    let page = list(&fixture, &owner, after(&root, &start)).await.unwrap();
+    assert_eq!((kinds(&page), page.has_more), (vec![ChangeKind::Membership], false));
+    let sequence = format!("{:016x}", last_entry(&fixture).await.sequence);
+    for cursor in [&page.changes[0].cursor, &page.cursor] {
+        assert!(!cursor.contains(&sequence), "{cursor}");
+        assert_eq!(list(&fixture, &owner, after(&root, cursor)).await.unwrap().changes, []);
+    }
+    let full = ListChangesRequest { page_size: 1, ..after(&root, &start) };
+    assert!(list(&fixture, &owner, full).await.unwrap().has_more, "whether or not others follow");
+}
+
+async fn a_plain_cursor_works_but_cannot_be_guessed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Trust").await;
+    let stored = last_entry(&fixture).await.cursor();
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let follow = async |who: &Account, cursor: Cursor| {
+        list(&fixture, who, after(&root, &cursor.to_string())).await
+    };
+
+    for wrong in 1..=10 {
+        assert_eq!(kinds(&follow(&admin, stored).await.unwrap()), [ChangeKind::Membership]);
+        let guess = Cursor { sequence: stored.sequence + 100 * wrong, ..stored };
+        assert_eq!(reason(follow(&admin, guess).await), "CURSOR_EXPIRED");
+    }
+
+    assert_eq!(reason(follow(&admin, stored).await), "CURSOR_EXPIRED");
+    follow(&owner, stored).await.unwrap();
+    let opaque = cursor(&fixture, &admin, &root).await;
+    list(&fixture, &admin, after(&root, &opaque)).await.unwrap();
+}
+
+/// Serves 0.6: it reads only plain cursors.
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn cursors_are_plain_while_the_last_release_runs() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (owner, root) = fixture.root("Trust").await;
+    let plain = last_entry(&fixture).await.cursor().to_string();
+    let opaque = cursor(&fixture, &owner, &root).await;
+    for (age, is_running) in [(0, true), (61, false)] {
+        let heartbeat =
+            format!("SELECT setval('heartbeat_0_6', extract(epoch FROM now())::bigint - {age})");
+        fixture.service.database.write().execute_unprepared(&heartbeat).await.unwrap();
+        fixture.pass(Duration::seconds(1));
+        let page = list(&fixture, &owner, after(&root, &opaque)).await.unwrap();
+        assert_eq!(page.cursor == plain, is_running);
+    }
 }
 
 async fn watch(

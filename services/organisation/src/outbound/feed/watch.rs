@@ -29,7 +29,8 @@ pub(crate) async fn watch(
 ) -> Result<BoxStream<WatchChangesResponse>, Error> {
     let WatchChangesRequest { organisation_id, after, kinds } = request;
     let mut fields = Fields::default();
-    let follower = Follower::parse(&mut fields, &organisation_id, &after, &kinds);
+    let follower =
+        Follower::parse(&mut fields, &service.cursor_key, &organisation_id, &after, &kinds);
     let mut follower = follower.ok_or(Error::Invalid(fields))?;
     let limits = [(STREAMS, call.subject.to_string())];
     if let Some((_, retry_after)) = RateLimit::first_exceeded(&service.cache, limits).await {
