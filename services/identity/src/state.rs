@@ -12,7 +12,9 @@ use service::{Auth, Claims, Infra, Peers, Signer, VerifyingKey};
 
 use crate::{
     authentication::{
-        authenticators, device_logins, passwords::hashing::Hashing, sign_in, sign_in_history,
+        authenticators, device_logins,
+        passwords::{hashing::Hashing, refusal_time::RefusalTime},
+        sign_in, sign_in_history,
     },
     clients::{openid, service_accounts},
     error::Error,
@@ -62,6 +64,7 @@ pub(crate) struct Identity {
     pub openid: Arc<openid::Provider>,
     pub directories: Arc<directories::Connections>,
     pub hashing: Arc<Hashing>,
+    pub refusal_time: Arc<RefusalTime>,
     /// The sign-ins that are not in the database yet.
     pub sign_ins: Arc<sign_in_history::buffer::Buffer>,
     pub sign_in_retention: Duration,
@@ -121,6 +124,7 @@ impl Identity {
             openid: Arc::new(openid::Provider::open(infra)),
             directories: Arc::new(directories::Connections::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
+            refusal_time: Arc::new(RefusalTime::new(infra.settings.rpc_timeout)),
             sign_ins: Arc::default(),
             sign_in_retention: infra.settings.sign_in_retention,
             security_log: infra.settings.security_log.clone(),

@@ -42,6 +42,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         measure("identity.password-metrics", |it| {
             Box::pin(passwords::metrics::measure(&it.database))
         }),
+        passwords::refusal_time::timer(identity.clone()),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
         scim_provisioning::fill_name_parts::timer(identity.clone()),
         scim_provisioning::scan_identifiers::timer(identity.database.clone()),

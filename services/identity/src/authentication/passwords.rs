@@ -5,3 +5,4 @@ pub(crate) mod imported;
 pub(crate) mod lockout;
 pub(crate) mod metrics;
 pub(crate) mod reauthentication;
+pub(crate) mod refusal_time;

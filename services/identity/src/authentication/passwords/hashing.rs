@@ -17,7 +17,7 @@ use std::{
         atomic::{AtomicU64, Ordering},
     },
     thread,
-    time::Duration,
+    time::{Duration, Instant},
 };
 
 use argon2::{
@@ -161,36 +161,35 @@ impl Hashing {
     }
 
     /// True if the password matches the hash.
-    ///
-    /// Format 0 of the tables has hashes of passwords as they were typed, not in their normal form. So a
-    /// password whose normal form differs is tried in both forms.
-    ///
-    /// Without a hash it takes as long and returns false, so that the time does not reveal which accounts
-    /// exist. A wrong password never takes less against an imported hash: it takes that hash's time in addition.
     pub(crate) async fn verify(
         &self,
         from: ClientNetwork,
         password: SecretString,
         hash: Option<String>,
     ) -> Result<bool, Error> {
+        Ok(self.verify_timed(from, password, hash).await?.0)
+    }
+
+    /// Returns whether the password matches the hash, and how long that took without the wait for a permit.
+    ///
+    /// Without a hash it takes as long and returns false, so that the time does not reveal which accounts exist. A
+    /// wrong password takes an imported hash's time in addition, which [`super::refusal_time`] hides.
+    pub(crate) async fn verify_timed(
+        &self,
+        from: ClientNetwork,
+        password: SecretString,
+        hash: Option<String>,
+    ) -> Result<(bool, Duration), Error> {
         let kib = self.kib;
-        if let Some(imported) = hash.as_deref().and_then(ImportedHash::from_stored) {
-            let imported_kib = imported.memory_kib();
-            let work = move |memory: &mut Memory| verify_imported(memory, kib, password, &imported);
-            return self.run_with_memory(from, imported_kib, work).await;
-        }
-        self.run(from, move |memory| {
-            let stored = hash.as_deref().and_then(|hash| PasswordHash::new(hash).ok());
-            let mut matches = |password: &SecretString| match &stored {
-                Some(stored) => is_match(memory, password, stored).unwrap_or(false),
-                None => {
-                    let _ = self::hash(memory, kib, password);
-                    false
-                }
+        let imported = hash.as_deref().and_then(ImportedHash::from_stored);
+        let needed_kib = imported.as_ref().map_or(PERMIT_KIB, ImportedHash::memory_kib);
+        self.run_with_memory(from, needed_kib, move |memory| {
+            let begun = Instant::now();
+            let is_match = match &imported {
+                Some(imported) => verify_imported(memory, kib, password, imported),
+                None => verify_own(memory, kib, password, hash.as_deref()),
             };
-            let normal = normalise(&password);
-            let is_normal = normal.expose_secret() == password.expose_secret();
-            matches(&normal) || !is_normal && matches(&password)
+            (is_match, begun.elapsed())
         })
         .await
     }
@@ -247,6 +246,18 @@ impl Hashing {
     }
 }
 
+/// Returns true if the password has this hash. Format 0 of the tables has hashes of passwords as they were typed.
+fn verify_own(memory: &mut Memory, kib: usize, typed: SecretString, stored: Option<&str>) -> bool {
+    let stored = stored.and_then(|stored| PasswordHash::new(stored).ok());
+    forms(typed).iter().rev().any(|form| match &stored {
+        Some(stored) => is_match(memory, form, stored).unwrap_or(false),
+        None => {
+            let _ = hash(memory, kib, form);
+            false
+        }
+    })
+}
+
 /// Returns true if the password has this imported hash.
 ///
 /// Other systems hash a password as it was typed. An export of Usher has hashes of the normal form.
@@ -256,9 +267,7 @@ fn verify_imported(
     typed: SecretString,
     imported: &ImportedHash,
 ) -> bool {
-    let normal = normalise(&typed);
-    let is_normal = normal.expose_secret() == typed.expose_secret();
-    let forms = if is_normal { vec![typed] } else { vec![typed, normal] };
+    let forms = forms(typed);
     if forms.iter().any(|form| imported.matches(memory, form)) {
         return true;
     }
@@ -267,6 +276,12 @@ fn verify_imported(
         let _ = hash(memory, kib, form);
     }
     false
+}
+
+/// Returns the password as it was typed, and then its normal form if that differs.
+pub(super) fn forms(typed: SecretString) -> Vec<SecretString> {
+    let normal = normalise(&typed);
+    if normal.expose_secret() == typed.expose_secret() { vec![typed] } else { vec![typed, normal] }
 }
 
 pub(super) fn normalise(password: &SecretString) -> SecretString {

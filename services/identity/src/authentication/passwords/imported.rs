@@ -118,6 +118,30 @@ impl ImportedHash {
         }
     }
 
+    /// Returns the hash's function, and a measure of its work that is comparable within that function.
+    pub(super) fn work(&self) -> (&'static str, u64) {
+        match self {
+            Self::Argon2 { argon2, .. } => {
+                ("argon2", self.memory_kib() as u64 * u64::from(argon2.params().t_cost()))
+            }
+            Self::Bcrypt { text, input } => {
+                let cost = text.parse().map_or(0, |parts: bcrypt::HashParts| parts.get_cost());
+                ("bcrypt", if matches!(input, BcryptInput::WordPress) { 2 } else { 1 } << cost)
+            }
+            Self::Pbkdf2 { algorithm, iterations, key, .. } => {
+                let (function, block_bytes) = match *algorithm {
+                    sha1 if sha1 == pbkdf2::PBKDF2_HMAC_SHA1 => ("pbkdf2-sha1", 20),
+                    sha256 if sha256 == pbkdf2::PBKDF2_HMAC_SHA256 => ("pbkdf2-sha256", 32),
+                    _ => ("pbkdf2-sha512", 64),
+                };
+                (function, u64::from(iterations.get()) * key.len().div_ceil(block_bytes) as u64)
+            }
+            Self::Scrypt { params, .. } => {
+                ("scrypt", self.memory_kib() as u64 * u64::from(params.p()))
+            }
+        }
+    }
+
     /// Returns true if the password, as the other system would take it, has this hash. Every comparison takes constant time.
     pub(super) fn matches(&self, memory: &mut Memory, password: &SecretString) -> bool {
         let bytes = password.expose_secret().as_bytes();

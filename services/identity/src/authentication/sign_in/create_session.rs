@@ -1,3 +1,5 @@
+use std::time::Duration;
+
 use api::identity::v1::{CreateSessionRequest, CreateSessionResponse};
 use kernel::{EmailAddress, Fields};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
@@ -49,7 +51,10 @@ pub(crate) async fn create_session(
     // If the queue for password hashing is full, refuse the call now, before it costs a query.
     identity.hashing.ensure_place()?;
     let user = user::of_email(&email).one(identity.database.read()).await?;
-    let answer = sign_in(identity, &device, &email, password, user.as_ref()).await;
+    let mut failed_check = None;
+    let answer =
+        sign_in(identity, &device, &email, password.clone(), user.as_ref(), &mut failed_check)
+            .await;
     if let Err(error) = &answer
         && let Some(outcome) = outcome_of(error, user.as_ref())
     {
@@ -60,15 +65,21 @@ pub(crate) async fn create_session(
             None => identity.log_failure(None, &device, Method::Password, outcome),
         }
     }
+    // The wait comes last, so that a caller who hangs up is still counted and recorded.
+    if let Some(taken) = failed_check {
+        identity.refusal_time.wait(password, taken).await;
+    }
     answer
 }
 
+/// Sets `failed_check` to the time that the check has taken, if the password is wrong.
 async fn sign_in(
     identity: &Identity,
     device: &Device,
     email: &EmailAddress,
     password: SecretString,
     user: Option<&user::Model>,
+    failed_check: &mut Option<Duration>,
 ) -> Result<CreateSessionResponse, Error> {
     let device_number = user.and_then(|user| identity.known_device(device, user.id));
     // Wrong passwords are counted under this key. It includes how often a lockout was lifted, so that lifting one
@@ -80,14 +91,16 @@ async fn sign_in(
 
     let user = user.filter(|user| user.status != user::Status::Invited);
     let hash = user.and_then(|user| user.password_hash.clone());
-    let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
-        Ok(matches) => matches,
+    let check = identity.hashing.verify_timed(device.from, password.clone(), hash);
+    let (matches, taken) = match check.await {
+        Ok(checked) => checked,
         Err(error) => {
             attempt.refund().await;
             return Err(error);
         }
     };
     let Some(user) = user.filter(|_| matches) else {
+        *failed_check = Some(taken);
         return Err(attempt.fail().await);
     };
     if user.status == user::Status::Suspended {
