@@ -1,7 +1,8 @@
 //! The lines of the format.
 //!
 //! `null` means absent, and an unknown field is an error. An invalid name, locale, time zone, phone number or creation
-//! time is left out with a warning. Existing organisations and roles stay as they are. Ended memberships are skipped.
+//! time is left out with a warning. Existing organisations and roles stay as they are, except that a root gains its
+//! line's suspension and reserved roles. Ended memberships are skipped.
 
 use std::{collections::BTreeMap, fmt};
 
@@ -42,6 +43,15 @@ pub struct Organisation {
     pub external_id: String,
     #[serde(skip_serializing_if = "is_default")]
     pub attributes: BTreeMap<String, String>,
+    /// True if the platform has suspended this root.
+    #[serde(skip_serializing_if = "is_default")]
+    pub suspended: bool,
+    /// The platform's message to the administrators of a suspended root.
+    #[serde(skip_serializing_if = "is_default")]
+    pub suspension_message: String,
+    /// The keys of the roles that only the platform's staff grant in this root. Their lines may come later.
+    #[serde(skip_serializing_if = "is_default")]
+    pub reserved_roles: Vec<String>,
 }
 
 /// A role of a root organisation, or of an application.

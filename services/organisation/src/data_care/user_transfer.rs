@@ -11,6 +11,7 @@ pub(crate) mod importer;
 mod new_organisation;
 mod new_role;
 mod offers;
+mod restrictions;
 mod rights;
 mod subjects;
 #[cfg(test)]

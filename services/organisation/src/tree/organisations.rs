@@ -19,7 +19,7 @@ pub(crate) mod move_to;
 pub(crate) mod platform_attributes;
 pub(crate) mod preview_logo;
 pub(crate) mod preview_move;
-mod reservation;
+pub(crate) mod reservation;
 pub(crate) mod restore;
 mod sign_in_policy_change;
 pub(crate) mod store;

@@ -66,9 +66,6 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
     written.as_file().sync_all().with_context(name)?;
     written.persist_noclobber(&file).with_context(name)?;
     println!("Exported {} to {}.", counted(count, "person", "people"), name());
-    for warning in &rights.warnings {
-        eprintln!("warning: {warning}");
-    }
     if credentials && root.is_some() {
         let count = rights.withheld_people;
         println!("People without credentials, as their account is not this root's alone: {count}");

@@ -30,6 +30,8 @@ pub(super) struct Catalogue {
     pub roles: HashMap<(Uuid, String), role::Model>,
     /// The roles that an import has defined. They may have been deleted since.
     imported_roles: HashSet<(Uuid, String)>,
+    /// The roots that the file itself calls suspended. Only these get its further lines in spite of a suspension.
+    pub suspended_by_file: HashSet<Uuid>,
 }
 
 impl Catalogue {
@@ -53,6 +55,10 @@ impl Catalogue {
         found.chains = organisation::chains(connection, ids.clone()).await?;
         let chains = ids.iter().filter_map(|id| planned.chains.get_key_value(id));
         found.chains.extend(chains.map(|(id, chain)| (*id, chain.clone())));
+
+        let roots = found.roots().into_iter();
+        found.suspended_by_file =
+            roots.filter(|id| planned.suspended_by_file.contains(id)).collect();
 
         let ids = Vec::from_iter(applications.iter().filter_map(|it| found.application_id(it)));
         let rows = by_keys::<application::Entity, _>(connection, &[application::Column::Id], ids);
@@ -121,13 +127,18 @@ impl Catalogue {
     /// Returns an organisation that can be changed, with those above it.
     pub(super) fn chain(&self, reference: &str) -> Result<&[organisation::Model], String> {
         match self.find_chain(reference) {
-            Some([first, ..]) if first.is_suspended => {
+            Some([first, ..]) if self.is_frozen(first) => {
                 Err(format!("the organisation {reference:?} is suspended"))
             }
             Some(chain @ [first, ..]) if first.archived_by.is_none() => Ok(chain),
             Some(_) => Err(format!("the organisation {reference:?} is archived")),
             None => Err(format!("there is no organisation {reference:?}")),
         }
+    }
+
+    /// Returns true if a suspension keeps the import from changing an organisation.
+    pub(super) fn is_frozen(&self, organisation: &organisation::Model) -> bool {
+        organisation.is_suspended && !self.suspended_by_file.contains(&organisation.root_id)
     }
 
     pub(super) fn application(&self, reference: &str) -> Result<&application::Model, String> {

@@ -40,8 +40,6 @@ pub struct Exporter {
     pub withheld_people: usize,
     /// The number of memberships that it has found in sub-organisations that were archived on their own.
     pub archived_memberships: usize,
-    /// What the platform has decided about the exported roots, and the file cannot say.
-    pub warnings: Vec<String>,
 }
 
 impl Exporter {
@@ -77,7 +75,6 @@ impl Exporter {
             subject_sources: HashSet::new(),
             withheld_people: 0,
             archived_memberships: 0,
-            warnings: Vec::new(),
         })
     }
 
@@ -273,16 +270,6 @@ impl Exporter {
         self.add_references(page.iter().map(|it| it.id).collect()).await?;
         for row in page {
             let id = row.id.to_string();
-            let root = format!("the root {:?} ({id})", row.display_name);
-            if row.depth == 1 && row.is_suspended {
-                self.warnings.push(format!("{root} is suspended, but an import makes it active"));
-            }
-            if !row.reserved_roles.is_empty() {
-                let roles = &row.reserved_roles;
-                self.warnings.push(format!(
-                    "{root} has reserved roles, which an import leaves unreserved: {roles}"
-                ));
-            }
             let key = self.references.get(&row.id).filter(|it| **it != id);
             let parent = row.parent_id.filter(|id| *id != PLATFORM);
             let reference =
@@ -294,6 +281,9 @@ impl Exporter {
                 display_name: row.display_name,
                 parent: parent.map(reference).unwrap_or_default(),
                 external_id: row.external_id,
+                suspended: row.depth == 1 && row.is_suspended,
+                suspension_message: row.suspension_message,
+                reserved_roles: row.reserved_roles.split_whitespace().map(str::to_owned).collect(),
             }))?;
         }
         Ok(())

@@ -23,7 +23,7 @@ pub struct Importer {
     pub(crate) service: Organisations,
     source: String,
     is_dry_run: bool,
-    /// What a dry run would have created.
+    /// What a dry run would have created, and the roots that the file calls suspended.
     planned: Catalogue,
     claims: Claims,
     /// The applications that the import concerns.
@@ -44,22 +44,22 @@ impl Importer {
         })
     }
 
-    /// Imports an organisation. An existing one stays as it is.
+    /// Imports an organisation. An existing one only gains the suspension and the reserved roles of the line.
     pub async fn organisation(
         &mut self,
         line: &Organisation,
         losses: &mut Vec<String>,
     ) -> anyhow::Result<Outcome> {
-        let planned = self.is_dry_run.then_some(&mut self.planned);
-        new_organisation::import(&self.service, planned, &mut self.applications, line, losses)
+        let Self { service, planned, is_dry_run, applications, .. } = self;
+        new_organisation::import(service, planned, *is_dry_run, applications, line, losses)
             .await
             .map_err(failure)
     }
 
     /// Imports a role. An existing one stays as it is.
     pub async fn role(&mut self, line: &Role, losses: &mut Vec<String>) -> anyhow::Result<Outcome> {
-        let planned = self.is_dry_run.then_some(&mut self.planned);
-        new_role::import(&self.service, planned, line, losses).await.map_err(failure)
+        let Self { service, planned, is_dry_run, .. } = self;
+        new_role::import(service, planned, *is_dry_run, line, losses).await.map_err(failure)
     }
 
     /// Refuses the people whose memberships or subjects are wrong, before they get an account.

@@ -7,7 +7,7 @@ use kernel::{Attributes, AuditAction, DisplayName, Fields, Uuid, parse_id, parse
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use transfer::{Organisation, Outcome};
 
-use super::catalogue::Catalogue;
+use super::{catalogue::Catalogue, restrictions::Restrictions};
 use crate::{
     Organisations,
     entity::{
@@ -24,56 +24,58 @@ use crate::{
 /// The applications whose roles it inherits are added to `outdated`, so that each gets one webhook for the whole file.
 pub(super) async fn import(
     service: &Organisations,
-    planned: Option<&mut Catalogue>,
+    planned: &mut Catalogue,
+    is_dry_run: bool,
     outdated: &mut BTreeSet<Uuid>,
     line: &Organisation,
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
     let change = service.begin_as_usher(AuditAction::OrganisationsCreate).await?;
     let parent = if line.parent.is_empty() { transfer::PLATFORM } else { &line.parent };
-    let none = Catalogue::default();
-    let earlier = planned.as_deref().unwrap_or(&none);
     let named = [&*line.key, &*line.id, parent].into();
-    let catalogue = Catalogue::lock(&change, earlier, named, [&*line.id].into()).await?;
+    let catalogue = Catalogue::lock(&change, planned, named, [&*line.id].into()).await?;
 
-    let mut chain = match read(service, &change, &catalogue, line, parent) {
+    let chain = match read(service, &change, &catalogue, line, parent) {
         Ok(chain) => chain,
         Err(reason) => return Ok(Outcome::Refused(reason)),
     };
-    if let Some([found, ..]) = catalogue.find_chain(&line.key) {
-        losses.extend(difference(found, &chain[0], line));
-        // An interrupted import may have created it, and sent no webhook.
-        outdated.extend(inherited_applications(&change, found.id).await?);
-        return Ok(Outcome::Unchanged);
-    }
-    let outcome = match catalogue.find_chain(&line.id) {
-        Some([found, ..]) => {
+    let with_key = catalogue.find_chain(&line.key);
+    let found = with_key.or(catalogue.find_chain(&line.id)).and_then(<[_]>::first);
+    let id = found.unwrap_or(&chain[0]).id;
+    let restrictions = match Restrictions::read(line, found.unwrap_or(&chain[0])) {
+        Ok(restrictions) => restrictions,
+        Err(reason) => return Ok(Outcome::Refused(reason)),
+    };
+    let outcome = match found {
+        Some(found) => {
             losses.extend(difference(found, &chain[0], line));
-            chain.clear();
-            Outcome::Unchanged
+            if restrictions.is_empty() { Outcome::Unchanged } else { Outcome::Updated }
         }
-        _ => match refusal(service, &change, earlier, &chain).await? {
+        None => match refusal(service, &change, planned, &chain).await? {
             Some(reason) => return Ok(Outcome::Refused(reason)),
             None => Outcome::Created,
         },
     };
-    let id = chain.first().map_or_else(|| parse_id(&line.id).unwrap_or_default(), |it| it.id);
-    if !line.key.is_empty()
+    let has_new_key = !line.key.is_empty() && with_key.is_none();
+    if has_new_key
         && resource_keys::claim(&change, ORGANISATION, &line.key, id).await? == Claim::Taken
     {
         return Ok(Outcome::Refused("the organisation has another key".to_owned()));
     }
-    if let Some(planned) = planned {
-        planned.organisation_keys.extend((!line.key.is_empty()).then(|| (line.key.clone(), id)));
-        planned.chains.extend((!chain.is_empty()).then_some((id, chain)));
+    planned.suspended_by_file.extend(line.suspended.then_some(id));
+    if is_dry_run {
+        planned.organisation_keys.extend(has_new_key.then(|| (line.key.clone(), id)));
+        planned.chains.extend(found.is_none().then_some((id, chain)));
         return Ok(outcome);
     }
-    if let Some(created) = chain.first() {
-        let _ = store::write(&change, created).await?;
+    if found.is_none() {
+        let _ = store::write(&change, &chain[0]).await?;
         change.record(Record::of("organisation", id, id)).await?;
     }
+    // An interrupted import may have created an existing one, and sent no webhook.
     outdated.extend(inherited_applications(&change, id).await?);
     change.commit_as_usher().await?;
+    restrictions.write(service, id).await?;
     Ok(outcome)
 }
 
@@ -112,6 +114,7 @@ fn read(
     };
     let id = id.unwrap_or_else(|| service.clock.new_id());
     let mut row = store::new_row(id, parent, name.into(), external_id, change.now);
+    row.is_suspended = parent.is_suspended;
     let attributes =
         platform_attributes::merge(&Attributes::default(), &line.attributes, row.depth == 1);
     row.attributes = attributes.map_err(|why| format!("attributes: {why}"))?.to_stored();
@@ -130,7 +133,7 @@ async fn refusal(
     if chain.iter().any(|it| it.archived_by.is_some()) {
         return Ok(Some("the parent is archived".to_owned()));
     }
-    if chain.iter().any(|it| it.is_suspended) {
+    if planned.is_frozen(new) {
         return Ok(Some("the parent is suspended".to_owned()));
     }
     if require_depth(service, new.depth).is_err() {

@@ -18,15 +18,14 @@ use crate::{
 /// Creates the role, unless it exists or was deleted since an import. A dry run adds it to `planned` instead.
 pub(super) async fn import(
     service: &Organisations,
-    planned: Option<&mut Catalogue>,
+    planned: &mut Catalogue,
+    is_dry_run: bool,
     line: &Role,
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
     let change = service.begin_as_usher(AuditAction::RolesCreate).await?;
-    let none = Catalogue::default();
-    let earlier = planned.as_deref().unwrap_or(&none);
     let organisations = [&*line.organisation].into();
-    let catalogue = Catalogue::lock(&change, earlier, organisations, [&*line.application].into());
+    let catalogue = Catalogue::lock(&change, planned, organisations, [&*line.application].into());
     let catalogue = catalogue.await?;
 
     let (described, place) = match read(&catalogue, line, service.clock.new_id(), change.now) {
@@ -51,10 +50,10 @@ pub(super) async fn import(
         }
         None => Outcome::Created,
     };
-    match (planned, &outcome) {
-        (Some(planned), Outcome::Created) => planned.add_role(described),
-        (Some(_), _) => {}
-        (None, _) => {
+    match (is_dry_run, &outcome) {
+        (true, Outcome::Created) => planned.add_role(described),
+        (true, _) => {}
+        (false, _) => {
             if outcome == Outcome::Created {
                 store::write(&change, &Grantor::of_operator(), &described, place).await?;
             }

@@ -1,14 +1,14 @@
 use api::organisation::v1::CreateApplicationRequest;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use testkit::TestInfra;
-use transfer::{Person, Secret};
+use transfer::{Account, Entry, Membership, Organisation, Outcome, Person, Record, Role, Secret};
 
-use super::{catalogue::Catalogue, exporter::Exporter};
+use super::{catalogue::Catalogue, exporter::Exporter, importer::Importer};
 use crate::{
     applications::bookings::tests::{book, create_limited},
     entity::{
         membership::{self, Column},
-        root_deletion,
+        organisation, root_deletion,
     },
     testing::TestService,
     tree::organisations::tests::archive,
@@ -16,6 +16,8 @@ use crate::{
 
 testkit::on_both_databases!(
     an_import_gives_a_limited_application_only_where_it_is_booked,
+    a_root_keeps_its_suspension_and_its_reserved_roles,
+    an_existing_root_gains_restrictions_and_loses_none,
     an_export_takes_a_roots_name_unless_it_is_ambiguous,
     a_root_takes_along_only_the_credentials_of_its_own_people
 );
@@ -35,6 +37,88 @@ async fn an_import_gives_a_limited_application_only_where_it_is_booked(test_infr
         Catalogue::read(database, &planned, places.into(), [id.as_str()].into()).await.unwrap();
     let usable = places.map(|at| found.usable(&id, found.chain(at).unwrap()).is_ok());
     assert_eq!(usable, [true, false, true]);
+}
+
+fn line(key: &str, parent: &str) -> Organisation {
+    let display_name = key.to_owned();
+    Organisation { key: key.into(), parent: parent.into(), display_name, ..Default::default() }
+}
+
+async fn a_root_keeps_its_suspension_and_its_reserved_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let infra = &fixture.test_infra.infra;
+    let root = Organisation {
+        id: fixture.service.clock.new_id().to_string(),
+        suspended: true,
+        suspension_message: "Please pay.".to_owned(),
+        reserved_roles: vec!["approver".to_owned(), "clerk".to_owned()],
+        ..line("north", "")
+    };
+    let clerk = Role { organisation: "north".into(), key: "clerk".into(), ..Default::default() };
+    let roles = root.reserved_roles.clone();
+    let membership = Membership { organisation: "school".into(), roles, ..Default::default() };
+    let ada = Person { subject: "1".into(), memberships: vec![membership], ..Default::default() };
+    let id = fixture.service.clock.new_id();
+    let account = Account { id, email: "ada@example.com".to_owned(), ..Default::default() };
+    for is_dry_run in [true, false] {
+        let mut importer = Importer::open(infra, "old", is_dry_run).await.unwrap();
+        for line in [&root, &line("school", "north")] {
+            assert_eq!(importer.organisation(line, &mut vec![]).await.unwrap(), Outcome::Created);
+        }
+        assert_eq!(importer.role(&clerk, &mut vec![]).await.unwrap(), Outcome::Created);
+        let mut entries =
+            [Entry { person: ada.clone(), account: Some(account.clone()), ..Default::default() }];
+        importer.check(&mut entries).await.unwrap();
+        importer.grant(&mut entries).await.unwrap();
+        assert_eq!((&entries[0].outcome, &entries[0].losses), (&Outcome::Updated, &vec![]));
+    }
+
+    let tree = organisation::Entity::find().filter(organisation::Column::Depth.gt(0));
+    let tree = tree.all(fixture.service.database.read()).await.unwrap();
+    assert_eq!(Vec::from_iter(tree.iter().map(|row| row.is_suspended)), [true, true]);
+    assert_eq!(fixture.history("organisations.suspend", &root.id).await, 1);
+    let mut lines = Vec::new();
+    let mut exporter = Exporter::open(infra, false, None).await.unwrap();
+    let write = |record| {
+        lines.push(record);
+        Ok(())
+    };
+    exporter.catalogue(write).await.unwrap();
+    assert_eq!(lines[0], Record::Organisation(root));
+    assert!(matches!(&lines[1], Record::Organisation(school) if !school.suspended), "{lines:?}");
+}
+
+async fn an_existing_root_gains_restrictions_and_loses_none(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let import = async |lines: &[&Organisation]| {
+        let mut importer = Importer::open(&fixture.test_infra.infra, "old", false).await.unwrap();
+        let mut outcomes = Vec::new();
+        for line in lines {
+            outcomes.push(importer.organisation(line, &mut vec![]).await.unwrap());
+        }
+        outcomes
+    };
+    let plain = line("north", "");
+    let reserving = |key: &str| Organisation { reserved_roles: vec![key.into()], ..plain.clone() };
+    let suspended = Organisation { suspended: true, ..reserving("admin") };
+    let school = line("school", "north");
+    let refused = |reason: &str| Outcome::Refused(reason.to_owned());
+
+    assert_eq!(import(&[&reserving("approver")]).await, [Outcome::Created]);
+    assert_eq!(import(&[&suspended]).await, [Outcome::Updated]);
+    assert_eq!(
+        import(&[&plain, &school]).await,
+        [Outcome::Unchanged, refused("the parent is suspended")]
+    );
+    assert_eq!(import(&[&suspended, &school]).await, [Outcome::Unchanged, Outcome::Created]);
+    assert_eq!(
+        import(&[&Organisation { suspended: true, ..school }]).await,
+        [refused("only a root can be suspended, or have reserved_roles")]
+    );
+
+    let root = organisation::Entity::find().filter(organisation::Column::Depth.eq(1));
+    let root = root.one(fixture.service.database.read()).await.unwrap().unwrap();
+    assert_eq!((root.is_suspended, root.reserved_roles.as_str()), (true, "admin approver"));
 }
 
 async fn an_export_takes_a_roots_name_unless_it_is_ambiguous(test_infra: TestInfra) {

@@ -25,7 +25,7 @@ pub(super) fn may_change(rights: &Rights) -> bool {
 }
 
 /// Takes the locks for a change, so that each grant and each deletion of a role comes before or after it.
-pub(super) async fn lock(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn lock(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
     moved_subtree::lock_directories(change, id).await?;
     organisation::lock_trees_shared(change, &[id]).await?;
     organisation::lock_roles(change, id, true).await
@@ -53,7 +53,7 @@ pub(super) async fn plan(
 }
 
 /// Lets the groups and the pending requests of a root follow a change.
-pub(super) async fn follow(change: &Change<'_>, root: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn follow(change: &Change<'_>, root: Uuid) -> Result<(), DbErr> {
     moved_subtree::queue_members(change, root).await?;
     reassignment::queue_below(change, root).await
 }

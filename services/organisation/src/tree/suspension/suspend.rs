@@ -1,22 +1,9 @@
-use api::organisation::v1::{
-    OrganisationChanged, SuspendOrganisationRequest, SuspendOrganisationResponse,
-};
+use api::organisation::v1::{SuspendOrganisationRequest, SuspendOrganisationResponse};
 use kernel::{Fields, parse_id};
-use sea_orm::ColumnTrait as _;
-use service::Event;
 
-use super::authorise;
+use super::{authorise, write_suspension};
 use crate::{
-    Organisations,
-    domain::note::Note,
-    entity::organisation::{self, Column, Entity},
-    error::Error,
-    foundation::{
-        audit::write::Record,
-        call::Call,
-        writers::{self, Update},
-    },
-    shared_rules::consequences,
+    Organisations, domain::note::Note, entity::organisation, error::Error, foundation::call::Call,
     tree::organisations::view::find_proto_for_billing,
 };
 
@@ -45,20 +32,7 @@ pub(crate) async fn suspend(
             return change.commit(SuspendOrganisationResponse { organisation: Some(found) }).await;
         }
     }
-    let outdated = writers::organisations::set_suspended(&change, id, true, change.now).await?;
-    let has_new_message = Update::keeping_etag(Entity, Column::Id.eq(id))
-        .filter(Column::SuspensionMessage.ne(message.as_str()))
-        .set(Column::SuspensionMessage, message.as_str())
-        .exec_without_feed(&change)
-        .await?;
-    if outdated.is_some() || has_new_message {
-        change.record(Record::of("organisation", id, id)).await?;
-    }
-    if let Some(outdated) = outdated {
-        let event = OrganisationChanged { organisation_id: id.to_string() };
-        change.publish([Event::optional(api::events::ORGANISATION_SUSPENDED, id, &event)]).await?;
-        consequences::notify(&change, outdated).await?;
-    }
+    write_suspension(&change, id, &message).await?;
     let answer = find_proto_for_billing(&change, id, &rights).await?;
     change.commit(SuspendOrganisationResponse { organisation: Some(answer) }).await
 }

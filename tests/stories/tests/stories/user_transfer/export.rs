@@ -138,9 +138,6 @@ async fn one_root_is_exported_without_anything_of_other_tenants(from: Site) {
     let mut process =
         from.start(&["export", "out.jsonl", "--organisation", "north", "--credentials"], &[]);
     assert!(process.exit().await.success(), "{}", process.stderr());
-    for warning in ["is suspended, but an import makes it active", "unreserved: approver"] {
-        assert!(process.stderr().contains(warning), "{}", process.stderr());
-    }
     let printed = process.stdout();
     assert!(printed.contains("Exported 4 people") && printed.contains("alone: 2"), "{printed}");
     let text = fs::read_to_string(from.path("out.jsonl")).unwrap();
@@ -151,4 +148,7 @@ async fn one_root_is_exported_without_anything_of_other_tenants(from: Site) {
     fs::write(to.path("in.jsonl"), text).unwrap();
     let output = to.run(&["--source", "usher", "--allow-lost-factors"]).await;
     assert!(output.contains(" 0 refused"), "{output}");
+    let imported = to.owner.get(&north).await.expect(200);
+    assert_eq!(imported["suspended"], true);
+    assert_eq!(imported["reserved_roles"], json!(["approver"]));
 }
