@@ -71,7 +71,6 @@ impl Issuer {
             // Without TLS, a proxy could read the secret and replace the keys.
             builder = builder.no_proxy();
         }
-        // The program that uses this crate may have a second provider, and then no default one.
         let tls = ClientConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()?
             .with_root_certificates(roots)

@@ -5,6 +5,7 @@ use std::sync::{Arc, LazyLock};
 use anyhow::anyhow;
 use tokio_rustls::rustls::{
     ClientConfig, RootCertStore, ServerConfig,
+    crypto::aws_lc_rs,
     pki_types::{PrivateKeyDer, pem::PemObject as _},
     server::WebPkiClientVerifier,
 };
@@ -34,7 +35,12 @@ pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
 }
 
 fn client_trusting(authorities: RootCertStore) -> Arc<ClientConfig> {
-    Arc::new(ClientConfig::builder().with_root_certificates(authorities).with_no_client_auth())
+    let config = ClientConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
+        .with_safe_default_protocol_versions()
+        .unwrap_or_else(|error| {
+            unreachable!("aws-lc-rs supports the default TLS versions: {error}")
+        });
+    Arc::new(config.with_root_certificates(authorities).with_no_client_auth())
 }
 
 /// Returns the configuration of a gRPC server, or `None` if it has no certificate.
@@ -51,11 +57,13 @@ pub(crate) fn server(settings: &Settings) -> anyhow::Result<Option<FromFiles<Ser
 }
 
 fn server_config(pem: &Pem) -> anyhow::Result<ServerConfig> {
-    let builder = ServerConfig::builder();
+    let provider = Arc::new(aws_lc_rs::default_provider());
+    let builder = ServerConfig::builder_with_provider(provider.clone())
+        .with_safe_default_protocol_versions()?;
     let builder = match &pem.authorities {
         Some(authorities) => {
             let roots = Arc::new(roots(authorities)?);
-            let verifier = WebPkiClientVerifier::builder(roots).build()?;
+            let verifier = WebPkiClientVerifier::builder_with_provider(roots, provider).build()?;
             builder.with_client_cert_verifier(verifier)
         }
         None => builder.with_no_client_auth(),

@@ -24,7 +24,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::{
     TlsAcceptor,
     rustls::{
-        ServerConfig,
+        ServerConfig, crypto,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     },
     server::TlsStream,
@@ -78,7 +78,11 @@ impl Kubernetes {
         let chain = CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).expect("PEM");
         let key = PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).expect("PEM");
         let config =
-            ServerConfig::builder().with_no_client_auth().with_single_cert(vec![chain], key);
+            ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()))
+                .with_safe_default_protocol_versions()
+                .expect("TLS versions")
+                .with_no_client_auth()
+                .with_single_cert(vec![chain], key);
         let private = TlsListener(private, Arc::new(config.expect("a certificate")).into());
         let routes: Router = Router::new().fallback(answer).with_state((this.clone(), true));
         tokio::spawn(async move { axum::serve(private, routes).await });

@@ -49,7 +49,10 @@ fn trusting(ca: &str) -> SmtpOptions {
 async fn encrypted(sink: &SmtpSink, has_starttls: bool) -> u16 {
     let chain = CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).unwrap();
     let key = PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).unwrap();
-    let config = rustls::ServerConfig::builder()
+    let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+    let config = rustls::ServerConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .unwrap()
         .with_no_client_auth()
         .with_single_cert(vec![chain], key)
         .unwrap();

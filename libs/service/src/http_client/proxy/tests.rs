@@ -9,6 +9,7 @@ use tokio_rustls::{
     TlsAcceptor,
     rustls::{
         ServerConfig,
+        crypto::aws_lc_rs,
         pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     },
 };
@@ -39,7 +40,9 @@ async fn read_until(stream: &mut (impl AsyncRead + Unpin), end: &str, log: &Mute
 impl TestProxy {
     async fn start() -> Self {
         let chain = vec![CertificateDer::from_pem_slice(FIRST.certificate.as_bytes()).unwrap()];
-        let tls = ServerConfig::builder()
+        let tls = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
+            .with_safe_default_protocol_versions()
+            .unwrap()
             .with_no_client_auth()
             .with_single_cert(chain, PrivateKeyDer::from_pem_slice(FIRST.key.as_bytes()).unwrap());
         let tls = TlsAcceptor::from(Arc::new(tls.unwrap()));
