@@ -88,6 +88,8 @@ pub struct Tables {
     pub steps: &'static [Step],
     /// The steps of the tables that every service has.
     pub shared_steps: &'static [Step],
+    /// Code that changes the rows of data from before a format. It runs after all steps, so it may use the entities.
+    pub conversions: &'static [(i32, Fill)],
     /// The conversion from format 0, if the service had tables then.
     pub format_0: Option<Format0>,
 }
@@ -112,11 +114,11 @@ pub struct Step {
 pub struct Format0 {
     /// The number of migrations. Earlier versions had fewer, and cannot be upgraded.
     pub migrations: i64,
-    /// Fills the empty tables of format 1.
+    /// Fills the empty tables of format 1. The old ones are in the schema that [`Tables::schema_of_format_0`] names.
     pub fill: Fill,
 }
 
-/// Copies the data of format 0. The old tables are in the schema that [`Tables::schema_of_format_0`] names.
+/// Code that writes rows in the transaction of a migration.
 pub type Fill = for<'a> fn(&'a crate::Transaction) -> Filling<'a>;
 
 /// The future of a [`Fill`].
@@ -125,7 +127,14 @@ pub type Filling<'a> = Pin<Box<dyn Future<Output = Result<(), DbErr>> + Send + '
 impl Tables {
     /// Describes the tables of a service that has no steps of its own.
     pub const fn new(service: &'static str, first: &'static str) -> Self {
-        Self { service, first, steps: &[], shared_steps: SHARED_STEPS, format_0: None }
+        Self {
+            service,
+            first,
+            steps: &[],
+            shared_steps: SHARED_STEPS,
+            conversions: &[],
+            format_0: None,
+        }
     }
 
     /// Returns the newest format that this version knows.
@@ -139,7 +148,7 @@ impl Tables {
         steps.map(|step| step.oldest_reader).max().unwrap_or(1)
     }
 
-    /// Returns the name of the schema from which [`Fill`] reads.
+    /// Returns the name of the schema from which [`Format0::fill`] reads.
     pub fn schema_of_format_0(&self) -> String {
         format!("{}_0", self.service)
     }

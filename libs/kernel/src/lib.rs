@@ -60,7 +60,7 @@ pub use provisioning::{
 pub use scopes::{BILLING_SCOPE, CLIENT_SCOPES, SCOPES};
 pub use search::{SearchTerm, address_term, fold, last_name_key, search_terms, sort_key, words};
 pub use strength::Strength;
-pub use time_zone::TimeZone;
+pub use time_zone::{ChangedZone, TimeZone};
 pub use uuid::Uuid;
 
 /// A duration, of the type that arithmetic with [`Time`] uses.

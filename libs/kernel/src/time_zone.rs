@@ -1,5 +1,7 @@
 //! IANA time zones, by the rules that are built into the program.
 
+mod rules_2025b;
+
 use std::sync::LazyLock;
 
 use chrono::{Datelike as _, Days, NaiveDate, NaiveDateTime, NaiveTime};
@@ -9,6 +11,7 @@ use jiff::{
 };
 
 use crate::{Duration, Malformed, Time};
+pub use rules_2025b::ChangedZone;
 
 /// The names of all time zones, sorted.
 static NAMES: LazyLock<Vec<String>> = LazyLock::new(|| {

@@ -1,6 +1,7 @@
 //! The tables, and their initial rows.
 
 pub(crate) mod from_format_0;
+mod keep_days;
 
 use db::{
     Database, DbErr,
@@ -57,6 +58,7 @@ pub const TABLES: Tables = Tables {
             sqlite: "",
         },
     ],
+    conversions: &[(7, keep_days::convert)],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),
     ..Tables::new("organisation", include_str!("migration/tables.sql"))
 };

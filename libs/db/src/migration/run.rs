@@ -228,6 +228,11 @@ pub(super) async fn apply_steps(
         run(tx, &sql).await?;
         stored::insert_step(tx, format, &sql, version, oldest_reader).await?;
     }
+    for (format, convert) in tables.conversions {
+        if from.is_some_and(|from| from < *format) {
+            convert(tx).await?;
+        }
+    }
     Ok(from)
 }
 
