@@ -75,7 +75,6 @@ impl Json {
                     self.set(other, Member::Plain(json!(texts.join(" "))));
                     self.set(name, member(&field, &value));
                 }
-                Form::TrueIfMissing if !is_set => self.set(name, Member::Plain(json!(true))),
                 _ if !is_set && (is_time(&field) || names::is_nullable(&field)) => {
                     self.set(name, Member::Plain(json!(null)));
                 }

@@ -210,8 +210,6 @@ pub enum Form {
     Only(&'static str),
     /// Its list also appears under this name, as one text with spaces.
     AlsoJoined(&'static str),
-    /// It is true if unset, as in a response that an earlier release has stored for a retry.
-    TrueIfMissing,
 }
 
 /// Returns the way in which an answer shows a field.
@@ -259,9 +257,6 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("OwnInvitation", "invitation") => Form::Flat,
         ("InvitationImport", "skipped_lines") => Form::Only("line"),
         ("Invitation", "roles") => Form::AlsoJoined("role"),
-        ("Application", "for_organisations_below") | ("User", "has_password") => {
-            Form::TrueIfMissing
-        }
         _ => Form::Plain,
     }
 }

@@ -59,10 +59,6 @@ fn a_conflict_without_a_second_account_shows_null() {
 #[test]
 fn a_service_of_another_version_is_understood() {
     assert_eq!(json(&User { status: 99, ..Default::default() })["status"], "unknown");
-    for (sent, shown) in [(None, true), (Some(false), false)] {
-        let application = Application { for_organisations_below: sent, ..Default::default() };
-        assert_eq!(json(&application)["for_organisations_below"], shown);
-    }
 }
 
 #[test]
