@@ -42,6 +42,7 @@ impl Application {
         shop["display_name"] = json!("Shop");
         shop["redirect_urls"] = json!([REDIRECT_URL]);
         shop["open"] = json!(true);
+        shop["for_organisations_below"] = json!(true);
         let path = format!("/api/organisations/{organisation}/applications");
         let shop = owner.post(&path, &shop).await.expect(201);
         Ok(Self {

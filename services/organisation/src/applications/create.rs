@@ -22,7 +22,7 @@ use crate::{
         permission::{Permission, Permissions},
         role::{BuiltIn, RoleKey},
     },
-    entity::{application, callback_rotation::xor, role},
+    entity::{application, callback_rotation::xor, organisation::PLATFORM, role},
     error::Error,
     foundation::{
         audit::write::Record,
@@ -53,7 +53,7 @@ pub(crate) async fn create(
     let public = request.public;
     let resource_key = resource_keys::read(&mut fields, &request.resource_key);
     let chosen = Chosen::read(&mut fields, &request);
-    let application = with_defaults(request);
+    let application = with_defaults(request, organisation);
     let mask = Mask::of(FIELDS);
     let mut settings = Settings::read(&mut fields, "", &mask, &application);
     if !public {
@@ -178,7 +178,7 @@ async fn begin<'a>(
 }
 
 /// Returns the settings of a request, with the defaults for those that are empty.
-fn with_defaults(request: CreateApplicationRequest) -> Application {
+fn with_defaults(request: CreateApplicationRequest, organisation: Option<Uuid>) -> Application {
     let CreateApplicationRequest {
         organisation_id: _,
         request_id: _,
@@ -220,6 +220,8 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
     if scopes.is_empty() {
         scopes = client_scope::default();
     }
+    // Below the platform are all customers, whose administrators could grant themselves access.
+    let for_organisations_below = for_organisations_below.or(Some(organisation != Some(PLATFORM)));
     Application {
         display_name,
         redirect_urls,

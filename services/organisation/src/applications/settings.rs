@@ -133,7 +133,7 @@ impl Settings {
             "limited" => row.is_limited = Set(from.limited),
             "organisation_needed" => row.is_organisation_needed = Set(from.organisation_needed),
             "for_organisations_below" => {
-                row.for_organisations_below = Set(from.for_organisations_below.unwrap_or(true));
+                row.for_organisations_below = Set(from.for_organisations_below());
             }
             "registration" => {
                 let known = ApplicationRegistration::try_from(from.registration);

@@ -33,6 +33,7 @@ pub(crate) fn new(organisation: &str) -> CreateApplicationRequest {
         organisation_id: organisation.to_owned(),
         display_name: "Payroll".to_owned(),
         redirect_urls: vec!["https://payroll.example.com/welcome".to_owned()],
+        for_organisations_below: Some(true),
         ..Default::default()
     }
 }

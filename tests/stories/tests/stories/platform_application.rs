@@ -32,7 +32,9 @@ async fn customers_use_the_platforms_application_and_see_only_their_part() {
     let list = format!("/organisations/{PLATFORM}/applications");
     open(&scene, &staff, "/platform/users", &[&list]).await;
     let new = format!("{list}/new");
-    open(&scene, &staff, &new, &["All organisations", "Organisations do not see it."]).await;
+    let only_staff = "name=\"used_below\" value=\"no\" checked";
+    open(&scene, &staff, &new, &["All organisations", "Organisations do not see it.", only_staff])
+        .await;
     let form = [
         ("display_name", "Billing"),
         ("redirect_urls", CALLBACK),

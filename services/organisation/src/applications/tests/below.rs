@@ -52,7 +52,7 @@ async fn set_for_organisations_below(by: &Account, application: &str, to: Option
         ..Default::default()
     };
     let updated = by.applications().update_application(request).await.unwrap().into_inner();
-    assert_eq!(updated.application.unwrap().for_organisations_below, Some(to != Some(false)));
+    assert_eq!(updated.application.unwrap().for_organisations_below, Some(to == Some(true)));
 }
 
 async fn an_administrator_below_gives_only_roles_that_are_for_them(test_infra: TestInfra) {
@@ -126,7 +126,11 @@ async fn an_application_can_be_hidden_from_the_organisations_below(test_infra: T
     let fixture = TestService::set(test_infra).await;
     let (owner, service) = fixture.root("Service").await;
     let portal = fixture.organisation(&owner, "Portal", &service).await;
-    let request = CreateApplicationRequest { assign_on_invite: true, ..new(&service) };
+    let request = CreateApplicationRequest {
+        assign_on_invite: true,
+        for_organisations_below: None,
+        ..new(&service)
+    };
     let created = owner.applications().create_application(request).await.unwrap().into_inner();
     let console = created.application.unwrap();
     assert_eq!(console.for_organisations_below, Some(true));
@@ -171,7 +175,7 @@ async fn an_application_can_be_hidden_from_the_organisations_below(test_infra: T
     assert_eq!(reason(ada.applications().get_application(get()).await), "OK");
     assert!(signs_in(&ada).await && signs_in(&bob).await);
 
-    set_for_organisations_below(&owner, &console, Some(false)).await;
+    set_for_organisations_below(&owner, &console, None).await;
     for who in [&ada, &admin] {
         let read = who.applications().get_application(get()).await;
         assert_eq!(reason(read), "APPLICATION_NOT_FOUND");
@@ -205,7 +209,7 @@ async fn an_application_can_be_hidden_from_the_organisations_below(test_infra: T
     assert_eq!(accepted.redirect_url, "");
     assert!(fixture.allows(&eve, &portal, "organisations.read").await && !signs_in(&eve).await);
 
-    set_for_organisations_below(&owner, &console, None).await;
+    set_for_organisations_below(&owner, &console, Some(true)).await;
     assert!(signs_in(&ada).await);
 }
 

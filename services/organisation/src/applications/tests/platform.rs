@@ -24,6 +24,8 @@ use crate::{
 
 testkit::on_both_databases!(
     #[long_on_postgres]
+    customers_cannot_use_a_new_application_by_default,
+    #[long_on_postgres]
     customers_grant_only_the_roles_that_are_given_below,
     a_customer_sees_neither_the_back_end_nor_other_customers,
     #[long_on_postgres]
@@ -97,6 +99,20 @@ impl Scene {
         };
         get_client(&self.fixture, request).await.unwrap().access
     }
+}
+
+async fn customers_cannot_use_a_new_application_by_default(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let staff = fixture.platform_owner().await;
+    let (owner, north) = fixture.root("North").await;
+    let request =
+        CreateApplicationRequest { for_organisations_below: None, ..new(&PLATFORM.to_string()) };
+    let created = staff.applications().create_application(request).await.unwrap();
+    let application = created.into_inner().application.unwrap();
+    assert_eq!(application.for_organisations_below, Some(false));
+    let request = grant(&application.id, &north, &owner, &[]);
+    let refused = owner.applications().grant_application_access(request).await;
+    assert_eq!(reason(refused), "APPLICATION_NOT_FOUND");
 }
 
 async fn customers_grant_only_the_roles_that_are_given_below(test_infra: TestInfra) {

@@ -44,7 +44,8 @@ pub struct Settings {
     /// Role that is granted when no other is named. A new application defaults to `user`.
     #[arg(long, value_name = "KEY")]
     default_role: Option<String>,
-    /// Whether sub-organisations can see and use the application. A new application defaults to true.
+    /// Whether sub-organisations can see and use the application. A new application defaults to false at the platform,
+    /// and to true elsewhere.
     #[arg(long, value_name = "BOOL")]
     for_organisations_below: Option<bool>,
     /// Whether only roots with a booking can see and use this platform application.
@@ -89,7 +90,7 @@ pub struct Settings {
 /// An application to register.
 #[derive(Args, Debug)]
 pub struct NewApplication {
-    /// Organisation that owns the application. With @platform, every root can use it, unless it is limited.
+    /// Organisation that owns the application. With @platform, customers need --for-organisations-below true.
     #[arg(long, value_name = "NAME_OR_ID")]
     organisation: String,
     /// Display name of the application.

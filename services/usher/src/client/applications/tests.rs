@@ -108,7 +108,9 @@ async fn an_owner_registers_an_application_and_gives_access_to_it() {
     run(&mut session, &format!("remove {id}")).await;
     assert_eq!(run(&mut session, &list).await, json!([]));
 
-    run(&mut session, "create --organisation @platform --name Reports --limited true").await;
+    let created = run(&mut session, "create --organisation @platform --name Reports").await;
+    assert_eq!(created["for_organisations_below"], false);
+    run(&mut session, "update Reports --limited true --for-organisations-below true").await;
     run(&mut session, &format!("book Reports {root}")).await;
     assert_eq!(run(&mut session, &list).await[0]["limited"], true);
     assert_eq!(run(&mut session, "bookings Reports").await[0]["organisation_id"], *root);

@@ -15,6 +15,7 @@ display_name = 'Globex'
 [applications.reports]
 organisation = 'platform'
 display_name = 'Reports'
+for_organisations_below = true
 limited = true
 
 [service_accounts.export]
@@ -35,6 +36,8 @@ async fn a_file_and_the_page_book_a_limited_application() {
     let acme = ids["organisations.acme"].as_str();
     let globex = ids["organisations.globex"].as_str();
     let reports = ids["applications.reports"].as_str();
+    // A file that does not name the setting leaves it on, as the lists below show.
+    pipeline.write(&FILE.replace("for_organisations_below = true", ""));
     let plan = pipeline.expect(0, &[]).await;
     assert!(plan.contains("0 to create"), "{plan}");
 

@@ -222,8 +222,8 @@ async fn a_suspended_root_that_lacks_something_stops_no_run() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mappings_and_service_accounts_name_a_platform_application() {
     let platform = embedded().await;
-    let file =
-        MAPPING.replace("shop]\norganisation = \"acme\"", "shop]\norganisation = 'platform'");
+    let shared = "shop]\norganisation = 'platform'\nfor_organisations_below = true";
+    let file = MAPPING.replace("shop]\norganisation = \"acme\"", shared);
     let staff = "[service_accounts.billing.memberships.platform]\nroles = ['admin']\naccess.shop.roles = ['seller']";
     let pipeline = Pipeline::new(&platform, &format!("{file}{BILLING}{staff}"));
 

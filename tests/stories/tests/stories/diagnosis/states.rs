@@ -124,6 +124,7 @@ async fn of_booking(case: &mut Case, reason: Reason) {
     let settings = json!({
         "display_name": "Invoices",
         "redirect_urls": [crate::openid::scene::CALLBACK],
+        "for_organisations_below": true,
         "limited": true,
     });
     let path = format!("/api/organisations/{}/applications", kernel::Uuid::nil());

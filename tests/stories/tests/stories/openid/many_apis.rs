@@ -295,6 +295,7 @@ impl PlatformApis {
 pub async fn register_at_platform(scene: &Scene, mut settings: Value) -> Application {
     settings["display_name"] = json!("Orders");
     settings["redirect_urls"] = json!([CALLBACK]);
+    settings["for_organisations_below"] = json!(true);
     let path = format!("/api/organisations/{}/applications", kernel::Uuid::nil());
     let created = scene.owner.post(&path, &settings).await.expect(201);
     let id = text(&created["application"]["id"]);
