@@ -144,7 +144,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<TakeOverInvitationsResponse>()
             .refuses(&[PermissionMissing, OrganisationNotFound, OrganisationArchived])
             .refuses(&[OrganisationSuspended])
-            .forward::<TakeOverInvitationsRequest>(),
+            .handle(take_over),
         Operation::get("/api/organisation-invitations/orphaned", 200)
             .named("countOrphanedInvitations", "Count the invitations that need to be taken over")
             .query(Field::all::<CountOrphanedInvitationsRequest>(&["inviter_ids"]))
@@ -302,6 +302,14 @@ fn offer() -> Vec<Field> {
          the default role if left out, unless the policy requires one.",
     ));
     fields
+}
+
+/// Serves 0.6: without `skip_privileged`, its service takes over all privileged invitations.
+async fn take_over(mut call: Call) -> Reply {
+    let mut request = call.request::<TakeOverInvitationsRequest>()?;
+    request.get_mut().skip_privileged = true;
+    let response = service(&call).take_over_invitations(request).await;
+    call.answer(response)
 }
 
 /// Reads `role` as the list `roles`. Several keys are separated by spaces.

@@ -266,3 +266,15 @@ async fn the_cause_of_an_internal_error_is_not_shown() {
     answer.is_problem(StatusCode::INTERNAL_SERVER_ERROR, "INTERNAL");
     answer.does_not_say("relation");
 }
+
+/// Serves 0.6: without `skip_privileged`, its service takes over all privileged invitations.
+#[tokio::test]
+async fn a_take_over_always_skips_privileged_invitations() {
+    use api::organisation::v1::TakeOverInvitationsRequest;
+    let double = Double::start().await;
+    for query in ["", "&skip_privileged=false"] {
+        let path = format!("/api/organisation-invitations/take-over?organisation_id=o1{query}");
+        assert_eq!(call(&double.gateway, "POST", &path, "").await.status, StatusCode::OK);
+        assert!(double.last_request::<TakeOverInvitationsRequest>().skip_privileged);
+    }
+}

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     InvitationUpdated, TakeOverInvitationsRequest, TakeOverInvitationsResponse,
 };
-use kernel::{AuditDetail, Fields, Malformed, Uuid};
+use kernel::{AuditDetail, Fields, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
@@ -18,7 +18,8 @@ use crate::{
 /// Makes the caller the inviter of pending invitations whose inviter has left or lost the right to offer
 /// them.
 ///
-/// Nobody could accept these invitations any more. Their links stay the same, and no email is sent.
+/// Nobody could accept these invitations any more. Their links stay the same, and no email is sent. The request must
+/// name each privileged one, because it could be for the inviter's private address.
 ///
 /// Needs `invitations.update` at the organisation. An invitation that the caller may not offer, or that the inviter
 /// has sent to themselves, is only counted. Event for each changed invitation: `organisation.invitation.updated.v1`.
@@ -32,15 +33,11 @@ pub(crate) async fn take_over(
         recursive,
         request_id: _,
         inviter_ids,
-        skip_privileged,
+        skip_privileged: _,
         privileged_ids,
     } = request;
     let (organisation, selected) = orphans::select(&organisation_id, recursive, &inviter_ids)?;
     let chosen = Fields::only("privileged_ids", orphans::parse_choices(&privileged_ids))?;
-    if !skip_privileged && !chosen.is_empty() {
-        let expected = Malformed("true, because privileged_ids is set");
-        return Err(Fields::rejected("skip_privileged", expected).into());
-    }
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
@@ -57,9 +54,7 @@ pub(crate) async fn take_over(
             Orphans::among(&change, call, pending, change.now).await?;
         let takeable = ordinary.len() + privileged.len();
         let mut taken = ordinary;
-        taken.extend(
-            privileged.into_iter().filter(|it| !skip_privileged || chosen.contains(&it.id)),
-        );
+        taken.extend(privileged.into_iter().filter(|invitation| chosen.contains(&invitation.id)));
         save(&change, call, &taken).await?;
         answer.taken_over += taken.len() as i32;
         answer.skipped += (takeable - taken.len()) as i32;
@@ -107,7 +102,7 @@ mod tests {
         invitations::tests::{
             accept, application, demote, get, invite, invite_with, policy, reissue, update,
         },
-        testing::{Account, TestService, reason, violations},
+        testing::{Account, TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -127,10 +122,12 @@ mod tests {
     async fn take_over(
         by: &Account,
         at: &str,
+        privileged: &[&str],
     ) -> Result<TakeOverInvitationsResponse, tonic::Status> {
         let request = TakeOverInvitationsRequest {
             organisation_id: at.to_owned(),
             recursive: true,
+            privileged_ids: privileged.iter().map(|id| (*id).to_owned()).collect(),
             ..Default::default()
         };
         Ok(by.invitations().take_over_invitations(request).await?.into_inner())
@@ -167,7 +164,7 @@ mod tests {
         assert_eq!(reason(accept(&ada, &offered.id).await), "INVITER_LOST_RIGHT");
 
         let member = fixture.member("member@example.com", &root, &["user"]).await;
-        assert_eq!(reason(take_over(&member, &root).await), "PERMISSION_MISSING");
+        assert_eq!(reason(take_over(&member, &root, &[]).await), "PERMISSION_MISSING");
         let count = async |by: &Account, recursive, inviter_ids| {
             let organisation_id = root.clone();
             let request =
@@ -180,14 +177,14 @@ mod tests {
         assert_eq!(count(&admin, false, vec![second.id.to_string()]).await.unwrap(), (1, 0));
         assert_eq!(count(&admin, true, vec![owner.id.to_string()]).await.unwrap(), (0, 0));
         // An admin cannot offer the role owner.
-        let taken = take_over(&admin, &root).await.unwrap();
+        let taken = take_over(&admin, &root, &[&offered.id, &above.id]).await.unwrap();
         assert_eq!((taken.taken_over, taken.left), (1, 1));
         let now = get(&owner, &offered.id).await;
         assert_eq!((now.inviter_id, now.issue), (admin.id.to_string(), 1));
         assert!(now.acceptable);
         assert_eq!(get(&owner, &fine.id).await.inviter_id, owner.id.to_string());
         accept(&ada, &offered.id).await.unwrap();
-        let taken = take_over(&owner, &root).await.unwrap();
+        let taken = take_over(&owner, &root, &[&above.id]).await.unwrap();
         assert_eq!((taken.taken_over, taken.left), (1, 0));
     }
 
@@ -201,7 +198,7 @@ mod tests {
         let own = invite(&mary, &school, &mary.email, &["admin"]).await.unwrap();
         demote(&fixture, &mary, &root).await;
 
-        let taken = take_over(&owner, &root).await.unwrap();
+        let taken = take_over(&owner, &root, &[&own.id]).await.unwrap();
         assert_eq!((taken.taken_over, taken.left), (0, 1));
         assert_eq!(reason(reissue(&owner, &own.id).await), "INVITER_LOST_RIGHT");
         assert_eq!(reason(accept(&mary, &own.id).await), "INVITER_LOST_RIGHT");
@@ -320,17 +317,10 @@ mod tests {
         assert_eq!(counted.privileged[0].application_display_name, "Payroll");
         assert_eq!(counted.privileged[2].organisation_display_name, "School");
 
-        let mut request = TakeOverInvitationsRequest {
-            organisation_id: root.clone(),
-            recursive: true,
-            privileged_ids: vec![chief.clone()],
-            ..Default::default()
-        };
-        let refused = owner.invitations().take_over_invitations(request.clone()).await;
-        assert_eq!(violations(refused), ["skip_privileged"]);
-        request.skip_privileged = true;
-        let taken = owner.invitations().take_over_invitations(request).await.unwrap().into_inner();
-        assert_eq!((taken.taken_over, taken.skipped, taken.left), (2, 2, 0));
+        let taken = take_over(&owner, &root, &[]).await.unwrap();
+        assert_eq!((taken.taken_over, taken.skipped, taken.left), (1, 3, 0));
+        let taken = take_over(&owner, &root, &[&chief]).await.unwrap();
+        assert_eq!((taken.taken_over, taken.skipped, taken.left), (1, 2, 0));
         for (id, works) in [(ordinary, true), (chief, true), (admin, false), (by_default, false)] {
             assert_eq!(get(&owner, &id).await.acceptable, works);
         }

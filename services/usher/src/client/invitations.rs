@@ -95,7 +95,8 @@ pub enum InvitationsCommand {
     },
     /// Become the inviter of the pending invitations whose inviter has lost their rights.
     ///
-    /// Their links work again, and no email is sent. The command exits with 1 if some offer more than you may grant,
+    /// Their links work again, and no email is sent. Those that offer more than default roles are only listed, because
+    /// they could be for the inviter's private address. The command exits with 1 if some offer more than you may grant,
     /// or were sent by the inviter to themselves.
     TakeOver(take_over::TakeOver),
 }

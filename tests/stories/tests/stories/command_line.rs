@@ -281,12 +281,11 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
 
     assert!(usher.run("invitations list --organisation Hillside", 0).await.1.contains("take-over"));
     let take_over = "invitations take-over --organisation NT-1 --recursive";
-    let (printed, warnings) =
-        usher.run(&format!("{take_over} --skip-privileged --include {deputy}"), 0).await;
+    let (printed, warnings) = usher.run(&format!("{take_over} --include {deputy}"), 0).await;
     assert!(printed.contains("taken over: 2"), "{printed}");
     assert!(warnings.contains("private@") && !warnings.contains("deputy@"), "{warnings}");
     let (printed, warnings) = usher.run(take_over, 0).await;
-    assert!(printed.contains("taken over: 1") && warnings.contains("private@"), "{warnings}");
+    assert!(printed.contains("taken over: 0") && warnings.contains("private@"), "{warnings}");
     assert_eq!(platform.anonymous().enrol(&link, "Tom Jones", PASSWORD).await.0, 200);
 }
 
@@ -320,7 +319,8 @@ async fn explain_names_each_obstacle_until_a_command_clears_it() {
     let owner = platform.owner().await;
     let usher = Terminal(&platform, &owner);
     let [hillside, _] = usher.create_trust().await;
-    usher.id("applications create --organisation @platform --name Payroll").await;
+    let create = "applications create --organisation @platform --name Payroll";
+    usher.id(&format!("{create} --for-organisations-below true")).await;
     platform.member(&owner, &hillside, MARY, "user").await;
     let head = platform.member(&owner, &hillside, "head@example.com", "admin").await;
     let head = Terminal(&platform, &head);

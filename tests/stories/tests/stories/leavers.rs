@@ -168,8 +168,7 @@ async fn privileged_invitations_are_taken_over_only_if_ticked() {
     says(&page, &["cannot be resent or taken over"]);
 
     let path = format!(
-        "/api/organisation-invitations/take-over?organisation_id={hill}&skip_privileged=true\
-         &privileged_ids={own},{bursar}"
+        "/api/organisation-invitations/take-over?organisation_id={hill}&privileged_ids={own},{bursar}"
     );
     let answer = owner.post(&path, &json!({})).await.expect(200);
     assert_eq!(answer, json!({ "taken_over": 1, "skipped": 1, "left": 1 }));

@@ -78,6 +78,7 @@ pub(super) async fn take_over(
         recursive: true,
         request_id: form.text("request_id").to_owned(),
         inviter_ids: inviters.clone(),
+        // Serves 0.6: without this, its service takes over all privileged invitations.
         skip_privileged: true,
         privileged_ids: form.texts("privileged").map(str::to_owned).collect(),
     };

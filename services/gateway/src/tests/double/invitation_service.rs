@@ -15,6 +15,14 @@ impl InvitationService for FakeServices {
         Ok(Response::new(Default::default()))
     }
 
+    async fn take_over_invitations(
+        &self,
+        request: Request<organisation::TakeOverInvitationsRequest>,
+    ) -> Answer<organisation::TakeOverInvitationsResponse> {
+        self.keep("TakeOverInvitations", request)?;
+        Ok(Response::new(Default::default()))
+    }
+
     async fn create_invitation(
         &self,
         request: Request<organisation::CreateInvitationRequest>,

@@ -51,6 +51,7 @@ pub(crate) async fn count_orphaned(
         }
     }
     answer.privileged = build_protos(service, listed, now).await?;
+    // Serves 0.6: without this, its command line refuses `--skip-privileged`.
     answer.can_skip_privileged = answer.takeable > 0;
     Ok(answer)
 }

@@ -61,9 +61,12 @@ async fn orphan(scene: &Scene, who: &Account) -> String {
     id
 }
 
-async fn take_over(by: &Account, at: &str) -> i32 {
-    let request =
-        TakeOverInvitationsRequest { organisation_id: at.to_owned(), ..Default::default() };
+async fn take_over(by: &Account, at: &str, id: &str) -> i32 {
+    let request = TakeOverInvitationsRequest {
+        organisation_id: at.to_owned(),
+        privileged_ids: vec![id.to_owned()],
+        ..Default::default()
+    };
     by.invitations().take_over_invitations(request).await.unwrap().into_inner().taken_over
 }
 
@@ -73,7 +76,7 @@ async fn assert_cannot_adopt(scene: &Scene, by: &Account, id: &str, expected: &s
         assert_eq!(reason(set_invitation(by, id, change).await), expected);
     }
     assert_eq!(reason(reissue(by, id).await), expected);
-    assert_eq!(take_over(by, &scene.school).await, 0);
+    assert_eq!(take_over(by, &scene.school, id).await, 0);
     let shown = by.invitations().get_invitation(GetInvitationRequest { id: id.to_owned() }).await;
     let shown = shown.unwrap().into_inner().invitation.unwrap();
     assert!(!shown.may_update && !shown.may_reissue);
@@ -93,7 +96,7 @@ async fn the_inviter_needs_members_update_until_the_acceptance(test_infra: TestI
     let id = orphan(&scene, &bob).await;
     assert_eq!(reason(accept(&bob, &id).await), "INVITER_LOST_RIGHT");
     assert_cannot_adopt(&scene, &clerk, &id, "PERMISSION_MISSING").await;
-    assert_eq!(take_over(&scene.owner, &scene.school).await, 1);
+    assert_eq!(take_over(&scene.owner, &scene.school, &id).await, 1);
     accept(&bob, &id).await.unwrap();
     assert_eq!(scene.attributes_of(&bob).await, pairs("institution=Leiden room=7"));
 }

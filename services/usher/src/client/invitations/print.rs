@@ -46,7 +46,7 @@ pub(super) fn many(
     if orphaned > 0 {
         eprintln!(
             "warning: {orphaned} of these cannot be accepted, because the inviter has lost their rights. Use \
-             `usher invitations take-over --skip-privileged`"
+             `usher invitations take-over`"
         );
     }
     Ok(())

@@ -19,11 +19,11 @@ pub struct TakeOver {
     /// Include the invitations of all sub-organisations.
     #[arg(long)]
     recursive: bool,
-    /// Only list the invitations that offer more than default roles. They could be for the inviter's private address.
-    #[arg(long)]
+    // Serves 0.6: scripts that follow its manual pass this option, which has no effect.
+    #[arg(long, hide = true)]
     skip_privileged: bool,
-    /// Take over this privileged invitation anyway. Can be repeated.
-    #[arg(long, value_name = "ID", requires = "skip_privileged")]
+    /// Also take over this invitation, which offers more than default roles. Can be repeated.
+    #[arg(long, value_name = "ID")]
     include: Vec<String>,
 }
 
@@ -34,28 +34,14 @@ impl TakeOver {
         output: Output,
         out: Out<'_>,
     ) -> anyhow::Result<()> {
-        let Self { organisation, recursive, skip_privileged, include } = self;
+        let Self { organisation, recursive, skip_privileged: _, include } = self;
         let organisation_id = lookup::organisation(session, &organisation).await?;
         let mut client = InvitationServiceClient::new(session.organisation().await?);
-        let request = CountOrphanedInvitationsRequest {
+        let request = TakeOverInvitationsRequest {
             organisation_id: organisation_id.clone(),
             recursive,
-            ..Default::default()
-        };
-        let counted = response(client.count_orphaned_invitations(request).await);
-        // A plain take-over does not need the permission to count.
-        let mut counted = if skip_privileged { counted? } else { counted.unwrap_or_default() };
-        // The command line can be newer than the server, and no migration notices that.
-        anyhow::ensure!(
-            !skip_privileged || counted.takeable == 0 || counted.can_skip_privileged,
-            "the server is older than Usher 0.5.0, and would ignore --skip-privileged: upgrade it first"
-        );
-        counted.privileged.retain(|it| !include.contains(&it.id));
-
-        let request = TakeOverInvitationsRequest {
-            organisation_id,
-            recursive,
-            skip_privileged,
+            // Serves 0.6: without this, its service takes over all privileged invitations.
+            skip_privileged: true,
             privileged_ids: include,
             ..Default::default()
         };
@@ -69,13 +55,15 @@ impl TakeOver {
                 "warning: skipped for more than default roles: {}. Check each address, and add --include ID",
                 answer.skipped
             );
-            list(&counted.privileged)?;
-        } else if !skip_privileged && counted.privileged_count > 0 {
-            eprintln!(
-                "warning: taken over with more than default roles: {}. Revoke any that you do not trust",
-                counted.privileged_count
-            );
-            list(&counted.privileged)?;
+            let request = CountOrphanedInvitationsRequest {
+                organisation_id,
+                recursive,
+                ..Default::default()
+            };
+            // The list needs `invitations.read`, which a take-over does not.
+            if let Ok(counted) = client.count_orphaned_invitations(request).await {
+                list(&counted.into_inner().privileged)?;
+            }
         }
         anyhow::ensure!(
             answer.left == 0,

@@ -110,7 +110,7 @@ pub(super) async fn warn_of_invitations(
     if let Ok(count @ 1..) = answer.map(|it| it.into_inner().count) {
         eprintln!(
             "warning: invitations by this person that can no longer be accepted: {count}. To keep their links \
-             working, run `usher invitations take-over --organisation {organisation_id} --recursive --skip-privileged`"
+             working, run `usher invitations take-over --organisation {organisation_id} --recursive`"
         );
     }
 }

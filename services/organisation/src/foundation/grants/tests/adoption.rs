@@ -32,7 +32,6 @@ pub(super) async fn call(by: &Account, step: &Step) -> String {
     if step.kind == Kind::TakeOver {
         let request = TakeOverInvitationsRequest {
             organisation_id: step.at.to_string(),
-            skip_privileged: true,
             ..Default::default()
         };
         return reason(by.invitations().take_over_invitations(request).await);

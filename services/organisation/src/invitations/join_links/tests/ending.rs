@@ -30,10 +30,13 @@ async fn the_creators_rights_count_at_each_use_and_nobody_takes_the_link_over(
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, teacher, school, .. } = &scene;
     let link = scene.link().await;
-    scene.invited(&link, "ada@school.example").await;
+    let invited = scene.invited(&link, "ada@school.example").await;
     scene.set_roles(teacher, school, &["user"]).await;
-    let request =
-        TakeOverInvitationsRequest { organisation_id: school.clone(), ..Default::default() };
+    let request = TakeOverInvitationsRequest {
+        organisation_id: school.clone(),
+        privileged_ids: vec![invited.id],
+        ..Default::default()
+    };
     let taken = owner.invitations().take_over_invitations(request).await.unwrap();
     assert_eq!(taken.into_inner().taken_over, 1);
     assert_eq!(scene.enter(&link, "bob@school.example").await, "JOIN_LINK_PAUSED");

@@ -89,7 +89,6 @@ async fn a_default_role_that_the_inviter_has_shaped_is_privileged(test_infra: Te
         let request = TakeOverInvitationsRequest {
             organisation_id: root.clone(),
             recursive: true,
-            skip_privileged: true,
             ..Default::default()
         };
         let taken = owner.invitations().take_over_invitations(request).await.unwrap().into_inner();
