@@ -2,7 +2,10 @@
 
 use api::{Reason::*, organisation::v1::*};
 
-use super::openapi::{Endpoint, Field, Operation};
+use super::{
+    call::{Call, Reply},
+    openapi::{Endpoint, Field, Operation},
+};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
@@ -23,7 +26,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, OrganisationNotFound, ImportFileUnusable])
             .refuses(&[OrganisationArchived, OrganisationSuspended])
             .refuses(&[TooManyImports])
-            .forward::<CreateInvitationImportRequest>()
+            .handle(create)
             .with_body_limit(MAX_IMPORT_BODY_BYTES),
         Operation::get("/api/organisations/{id}/invitation-imports", 200)
             .named("listInvitationImports", "List the imports of an organisation")
@@ -61,6 +64,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[InvitationImportNotFound, InvitationImportNotReady])
             .forward::<StopInvitationImportRequest>(),
     ]
+}
+
+/// Serves 0.6: its service invites hidden rows if `skip_hidden` is left out.
+async fn create(mut call: Call) -> Reply {
+    let mut request = call.request::<CreateInvitationImportRequest>()?;
+    request.get_mut().skip_hidden.get_or_insert(true);
+    let mut imports = call.gateway.invitation_imports(call.auth.clone());
+    call.answer(imports.create_invitation_import(request).await)
 }
 
 /// Size of the REST request that uploads an import. It fits the largest file with JSON escapes.

@@ -278,12 +278,24 @@ async fn the_command_reads_a_chosen_sheet_in_the_time_zone_of_the_organisation()
     let zone = serde_json::json!({"appearance": {"time_zone": "Europe/Berlin"}});
     operator.owner.patch(&path, &zone).await.expect(200);
     std::fs::write(operator.platform.folder().join("people.csv"), testkit::TWO_SHEETS).unwrap();
-    let import = operator.import("import", &["--sheet", "2026", "--skip-hidden"]).await;
+    let import = operator.import("import", &["--sheet", "2026"]).await;
     assert_eq!(import.code, Some(0), "{}", import.messages);
     assert_eq!(operator.invited("list").await, ["ada@example.com"]);
     let list = format!("/api/organisation-invitations?view=full&organisation_id={}", operator.root);
     let listed = operator.owner.get(&list).await.expect(200);
     assert_eq!(listed["invitations"][0]["membership_expires_at"], "2099-07-31T21:59:59.000Z");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_command_invites_disabled_people_only_on_request() {
+    let operator = Operator::of(Platform::on_sqlite().await).await;
+    let file = "email,enabled\nada@example.com,true\nbob@example.com,false";
+    std::fs::write(operator.platform.folder().join("people.csv"), file).unwrap();
+    let import = operator.import("first", &[]).await;
+    assert_eq!(Vec::from_iter(import.results.iter().map(email)), ["ada@example.com"]);
+    assert!(import.messages.contains("(use --include-hidden to invite them): 3"));
+    operator.import("second", &["--include-hidden"]).await;
+    assert_eq!(operator.invited("list").await, ["ada@example.com", "bob@example.com"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

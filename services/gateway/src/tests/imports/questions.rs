@@ -170,7 +170,7 @@ async fn the_page_asks_nothing_where_the_contents_decide() {
         assert_eq!(page.status, StatusCode::SEE_OTHER, "{file}");
     }
     let request = double.last_request::<CreateInvitationImportRequest>();
-    assert!(request.skip_hidden && request.strict_roles && request.phone_country == "GB");
+    assert!(request.skip_hidden() && request.strict_roles && request.phone_country == "GB");
     let file = b"Email,Home Email,Work Email\nanonymous,a@example.com,b@example.com";
     let page = submit_file(&double, file, &[]).await;
     page.says("name=\"address\" value=\"2\"");
@@ -281,4 +281,15 @@ async fn a_column_becomes_an_attribute_by_its_key() {
     answer("").await;
     let last = double.last_request::<CreateInvitationImportRequest>().columns.pop().unwrap();
     assert_eq!((&*last.name, &*last.header), ("attributes.class", "#2"));
+}
+
+#[tokio::test]
+async fn the_api_leaves_out_hidden_rows_unless_the_caller_asks_for_them() {
+    let double = Double::start().await;
+    let path = "/api/organisations/o1/invitation-imports";
+    for (choice, expected) in [("", true), (r#","skip_hidden":false"#, false)] {
+        call(&double.gateway, "POST", path, &format!(r#"{{"content":"email"{choice}}}"#)).await;
+        let request = double.last_request::<CreateInvitationImportRequest>();
+        assert_eq!(request.skip_hidden, Some(expected));
+    }
 }

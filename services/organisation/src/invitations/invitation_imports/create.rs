@@ -81,7 +81,7 @@ pub(crate) async fn create(
     sheet.encoding = encoding.flatten();
     sheet.worksheet = worksheet;
     sheet.phone_country = phone_country.flatten();
-    sheet.skips_hidden = skip_hidden;
+    sheet.skips_hidden = skip_hidden.unwrap_or(true);
     sheet.has_strict_roles = strict_roles;
     sheet.now = now;
     let with_organisations = sheet.reads_organisations();

@@ -318,7 +318,7 @@ impl Import {
     }
 }
 
-/// False for a row that `--skip-hidden` leaves out.
+/// False for a row that is left out without `--include-hidden`.
 fn is_included(row: &Result<Row, InvalidRow>) -> bool {
     row.as_ref().map_or_else(|it| it.exclusion, |it| it.exclusion).is_none()
 }

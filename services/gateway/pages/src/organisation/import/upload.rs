@@ -68,7 +68,8 @@ pub(super) async fn store_or_ask(
         encoding: encoding.map(Encoding::name).unwrap_or_default().to_owned(),
         sheet: form.text("sheet").to_owned(),
         phone_country: list.phone_country.clone(),
-        skip_hidden: true,
+        // Serves 0.6: without this, its service invites hidden rows.
+        skip_hidden: Some(true),
         strict_roles: true,
         ..Default::default()
     };

@@ -6,7 +6,7 @@ use crate::invitations::tests::{application, policy};
 testkit::on_both_databases!(
     a_day_is_in_the_time_zone_of_the_rows_organisation,
     #[long_on_postgres]
-    former_people_are_named_and_left_out_only_on_request,
+    former_people_are_named_and_invited_only_on_request,
     a_confirmation_does_not_cover_the_roles_of_rows_that_were_left_out,
     #[long_on_postgres]
     a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed,
@@ -209,17 +209,18 @@ async fn include_hidden(who: &Account, id: &str) {
     who.invitation_imports().start_invitation_import(request).await.unwrap();
 }
 
-async fn former_people_are_named_and_left_out_only_on_request(test_infra: TestInfra) {
+async fn former_people_are_named_and_invited_only_on_request(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC").await;
     let file = "Email;Nachname;Vorname;Handy;Austritt\na@example.com;王;小明;0151 23456789;\nb@example.com;;;;31.12.2020";
     let mut request = request(&root, file.as_bytes(), &[]);
     request.phone_country = "DE".to_owned();
+    request.skip_hidden = Some(false);
     let import = checked(&owner, request.clone()).await;
     assert_eq!(import.invitable_rows, 2);
     assert_eq!(import.notices[0].lines, [3]);
 
-    request.skip_hidden = true;
+    request.skip_hidden = None;
     let import = checked(&owner, request).await;
     assert_eq!(import.hidden_rows, 1);
     let [person] = &*invite(&owner, &import.id, false).await else { panic!("not one person") };
@@ -234,7 +235,7 @@ async fn a_confirmation_does_not_cover_the_roles_of_rows_that_were_left_out(test
     let (owner, root) = fixture.root("ABC").await;
     let file =
         request(&root, b"email,role,enabled\na@example.com,Admin,1\nb@example.com,Owner,0", &[]);
-    let file = CreateInvitationImportRequest { skip_hidden: true, strict_roles: true, ..file };
+    let file = CreateInvitationImportRequest { strict_roles: true, ..file };
     let id = checked(&owner, file).await.id;
     include_hidden(&owner, &id).await;
     let import = wait(&owner, &id, State::Ready).await;
@@ -252,10 +253,7 @@ async fn a_sheet_can_be_chosen_and_its_hidden_rows_are_named(test_infra: TestInf
     let notices: Vec<_> = import.notices.iter().map(|it| (&*it.name, &*it.lines)).collect();
     assert_eq!(notices, [("2026", &[][..]), ("", &[3])]);
     let invited = invite(&owner, &import.id, false).await;
-    assert_eq!(
-        Vec::from_iter(invited.iter().map(|it| &it.email)),
-        ["ada@example.com", "hidden@example.com"]
-    );
+    assert_eq!(Vec::from_iter(invited.iter().map(|it| &it.email)), ["ada@example.com"]);
 }
 
 async fn an_impossible_number_that_a_release_has_read_stops_no_row(test_infra: TestInfra) {

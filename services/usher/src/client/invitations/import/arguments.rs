@@ -55,8 +55,11 @@ pub struct ImportArguments {
     /// Country of phone numbers without a country code, such as GB. By default, such numbers are left out.
     #[arg(long, value_name = "CODE", value_parser = Country::parse)]
     phone_country: Option<Country>,
-    /// Leave out hidden rows, and people whom a column marks as disabled or former.
+    /// Also invite hidden rows, and people whom a column marks as disabled or former.
     #[arg(long)]
+    include_hidden: bool,
+    // Serves 0.6: scripts that follow its manual pass this option, which has no effect.
+    #[arg(long, hide = true, conflicts_with = "include_hidden")]
     skip_hidden: bool,
     /// Time zone of the organisation, such as Europe/Berlin. Used only if you lack `organisations.read`.
     #[arg(long, value_name = "ZONE", value_parser = TimeZone::parse)]
@@ -77,7 +80,7 @@ impl ImportArguments {
             encoding: self.encoding,
             worksheet: self.sheet.clone().unwrap_or_default(),
             phone_country: self.phone_country,
-            skips_hidden: self.skip_hidden,
+            skips_hidden: !self.include_hidden,
             now: Clock::System.now(),
             ..Sheet::new(Content::Bytes(bytes), self.organisation.clone())
         };

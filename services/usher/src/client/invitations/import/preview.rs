@@ -89,10 +89,8 @@ fn describe_notice(notice: &Notice, sheet: &Sheet) -> String {
         all => format!(" (use {option} for another: {})", all.join(", ")),
     };
     let hidden = |rows: &str| match sheet.skips_hidden {
-        true => format!("{rows} are left out: {lines}"),
-        false => {
-            format!("warning: {rows} are imported (use --skip-hidden to leave them out): {lines}")
-        }
+        true => format!("{rows} are left out (use --include-hidden to invite them): {lines}"),
+        false => format!("warning: {rows} are imported: {lines}"),
     };
     match notice.kind() {
         NoticeKind::Sheet => format!("sheet read: {name}{}", others("--sheet")),
@@ -212,7 +210,7 @@ mod tests {
         let text = describe(&sheet, &rows).unwrap();
         for part in [
             "warning: the role owner",
-            "(use --skip-hidden to leave them out): 2",
+            "disabled or former are imported: 2",
             "(use --phone-country for national numbers): 2",
             "until 2027-07-31 23:59 CEST (Europe/Berlin)",
         ] {
