@@ -2,7 +2,10 @@
 
 use api::{Reason::*, organisation::v1::*};
 
-use super::openapi::{Endpoint, Field, Operation};
+use super::{
+    call::{Call, Reply},
+    openapi::{Endpoint, Field, Operation},
+};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
@@ -34,6 +37,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<RevokeJoinLinkRequest>(&["id"]))
             .answers::<JoinLink>()
             .refuses(&[PermissionMissing, JoinLinkNotFound, OrganisationArchived])
-            .forward::<RevokeJoinLinkRequest>(),
+            .handle(revoke),
     ]
+}
+
+/// Serves 0.6: its service keeps the invitations if `revoke_invitations` is left out.
+async fn revoke(mut call: Call) -> Reply {
+    let mut request = call.request::<RevokeJoinLinkRequest>()?;
+    request.get_mut().revoke_invitations.get_or_insert(true);
+    let mut links = call.gateway.join_links(call.auth.clone());
+    call.answer(links.revoke_join_link(request).await)
 }

@@ -11,7 +11,11 @@ use api::{
 use prost_types::{FieldMask, Timestamp};
 use tonic::Code;
 
-use super::{double::Double, *};
+use super::{
+    double::Double,
+    invite::{browse_signed_in, submit_signed_in},
+    *,
+};
 
 const KEY: &str = "01890a5d-ac96-774b-bcce-b302099a8057";
 
@@ -573,4 +577,21 @@ async fn masks_and_durations_are_sent_as_they_were_released() {
     assert_eq!(overlap, Some(prost_types::Duration::default()));
     change(&double, "POST", "/api/organisation-invitations", "", r#"{"expires_in":0}"#).await;
     assert_eq!(double.last_request::<CreateInvitationRequest>().life, None);
+}
+
+#[tokio::test]
+async fn a_join_link_is_revoked_with_its_invitations_unless_the_caller_keeps_them() {
+    let double = Double::start().await;
+    let sent = || double.last_request::<RevokeJoinLinkRequest>().revoke_invitations;
+    for (body, expected) in [("{}", true), (r#"{"revoke_invitations":false}"#, false)] {
+        change(&double, "POST", "/api/join-links/j1/revoke", "", body).await;
+        assert_eq!(sent(), Some(expected));
+    }
+    let path = "/organisations/o1/join-links/j1";
+    let page = browse_signed_in(&double.gateway, path).await;
+    page.says("name=\"revoke_invitations\" type=\"checkbox\" value=\"1\" checked");
+    for (form, expected) in [("revoke_invitations=1", true), ("", false)] {
+        submit_signed_in(&double.gateway, path, form).await;
+        assert_eq!(sent(), Some(expected));
+    }
 }

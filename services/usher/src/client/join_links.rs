@@ -29,12 +29,15 @@ pub enum JoinLinksCommand {
         #[command(flatten)]
         limit: Limit,
     },
-    /// End a link for good.
+    /// End a link for good, with its invitations that are pending or wait for approval.
     Revoke {
         /// ID of the link.
         id: String,
-        /// Also revoke its pending invitations.
+        /// Keep those invitations, so that they can still be accepted and approved.
         #[arg(long)]
+        keep_invitations: bool,
+        // Serves 0.6: scripts that follow its manual pass this option, which has no effect.
+        #[arg(long, hide = true, conflicts_with = "keep_invitations")]
         revoke_invitations: bool,
     },
 }
@@ -82,7 +85,8 @@ impl JoinLinksCommand {
                 return list(session, &organisation, limit).await?.print(print, output, out);
             }
             Self::Create(new) => create(session, new).await?,
-            Self::Revoke { id, revoke_invitations } => {
+            Self::Revoke { id, keep_invitations, revoke_invitations: _ } => {
+                let revoke_invitations = Some(!keep_invitations);
                 let request =
                     RevokeJoinLinkRequest { id, revoke_invitations, ..Default::default() };
                 let mut client = JoinLinkServiceClient::new(session.organisation().await?);

@@ -59,14 +59,14 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
         run("create --organisation Oakwood --domain staff.example --life 2h --max-uses 9").await;
     assert!(created.contains("0 of 9") && created.contains("/join/"), "{created}");
     assert!(run("list --organisation Oakwood").await.contains(url));
-    assert!(run(&format!("revoke {id} --revoke-invitations")).await.contains("revoked"));
 
     let listed = owner.get(&links).await.expect(200);
     let newest = &listed["join_links"][0];
     visitor.submit(newest["url"].as_str().expect("a URL"), &[("email", "eve@staff.example")]).await;
-    let path = format!("/api/join-links/{}", newest["id"].as_str().expect("an id"));
-    assert_eq!(owner.get(&path).await.expect(200)["pending_count"], 1);
-    let wish = json!({ "revoke_invitations": true });
-    let revoked = owner.post(&format!("{path}/revoke"), &wish).await.expect(200);
-    assert!(revoked["status"] == "revoked" && revoked["pending_count"] == 0, "{revoked}");
+    let id = newest["id"].as_str().expect("an id");
+    let path = format!("/api/join-links/{id}");
+    for (option, pending) in [(" --keep-invitations", 1), ("", 0)] {
+        assert!(run(&format!("revoke {id}{option}")).await.contains("revoked"));
+        assert_eq!(owner.get(&path).await.expect(200)["pending_count"], pending);
+    }
 }

@@ -110,7 +110,7 @@ async fn revoke(
     Path((organisation, id)): Path<(String, String)>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let revoke_invitations = !form.text("revoke_invitations").is_empty();
+    let revoke_invitations = Some(!form.text("revoke_invitations").is_empty());
     let request =
         RevokeJoinLinkRequest { id: id.clone(), revoke_invitations, ..Default::default() };
     match form.submit(gateway.join_links(person.clone()).revoke_join_link(request)).await {

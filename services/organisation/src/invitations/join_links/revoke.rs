@@ -17,7 +17,7 @@ use crate::{
     shared_rules::consequences::{requests, settlement},
 };
 
-/// Ends a link, and on request its pending invitations. That also works for a link that has ended already.
+/// Ends a link, and its open invitations unless the caller keeps them. That also works for a link that has ended.
 ///
 /// Needs `invitations.revoke` at its organisation, unless it is the caller's own.
 /// Event for each invitation: `organisation.invitation.settled.v1`.
@@ -37,7 +37,7 @@ pub(crate) async fn revoke(
         link.revoked_at = Some(change.now);
         change.record(Record::of("join_link", id, link.organisation_id)).await?;
     }
-    if revoke_invitations {
+    if revoke_invitations.unwrap_or(true) {
         end_invitations(&change, call, &rights, id).await?;
     }
     let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();

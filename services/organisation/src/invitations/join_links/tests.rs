@@ -146,6 +146,8 @@ pub(crate) async fn revoke(
     link: &JoinLink,
     revoke_invitations: bool,
 ) -> Result<JoinLink, Status> {
+    // The invitations end by default, so a request only has to say that they stay.
+    let revoke_invitations = (!revoke_invitations).then_some(false);
     let request =
         RevokeJoinLinkRequest { id: link.id.clone(), revoke_invitations, ..Default::default() };
     Ok(by.join_links().revoke_join_link(request).await?.into_inner().join_link.unwrap())
