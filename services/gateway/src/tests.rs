@@ -35,6 +35,7 @@ mod provisioning;
 mod requests;
 mod rest;
 mod reviews;
+mod role_choices;
 mod scim;
 mod settings;
 mod social;

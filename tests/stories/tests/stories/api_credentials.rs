@@ -217,6 +217,14 @@ async fn one_form_makes_a_credential_and_removing_its_creator_points_to_it() {
     let page = browser.open_with_cookie(&path, &cookie).await;
     assert!(page.contains(&format!("href=\"{path}\"")), "it is in the menu: {page}");
     assert!(page.contains(&role) && !page.contains("auditor"), "{page}");
+    // The browser sends the first option if nobody chooses one.
+    assert!(
+        page.find("<option").is_some_and(|at| page[at..].starts_with("<option value=\"\">")),
+        "{page}"
+    );
+    let unchosen =
+        browser.submit_with_cookie(&url, &[("label", "Stock"), ("role", "")], &cookie).await;
+    assert!(unchosen.page.contains("Choose one of the roles"), "{}", unchosen.page);
     let form = |label: &'static str| [("label", label), ("role", role.as_str())];
     assert_eq!(browser.submit_with_cookie(&url, &form(" "), &cookie).await.status, 422);
     let page = browser.submit_with_cookie(&url, &form("<i>Stocktaking"), &cookie).await.page;

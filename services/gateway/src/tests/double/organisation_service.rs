@@ -48,7 +48,7 @@ fn role() -> Option<Role> {
 }
 
 fn named_role(key: &str) -> Role {
-    let id = "r1".to_owned();
+    let id = if key == "other" { "r2" } else { "r1" }.to_owned();
     let key = key.to_owned();
     let etag = "3".to_owned();
     let built_in = ["owner", "admin", "approver", "user"].contains(&&*key);

@@ -99,11 +99,6 @@ impl RolePage {
         REPLACEABLE.contains(&&*self.role.key)
     }
 
-    /// Returns true if `user` can replace the role. Unlike no replacement, that works whether or not it is held.
-    fn has_default_replacement(&self) -> bool {
-        self.others.iter().any(|other| other.key == "user")
-    }
-
     /// Returns the permissions that the person has, by subject. Nobody can grant others.
     fn groups(&self) -> Vec<Group> {
         let mut groups = Vec::<Group>::new();
