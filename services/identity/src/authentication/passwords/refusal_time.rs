@@ -64,9 +64,14 @@ impl RefusalTime {
     }
 
     async fn rest(&self, password: SecretString, taken: Duration) -> Duration {
-        let slowest = self.measurement.read().await.slowest;
-        let for_all_forms = slowest.mul_f64(MARGIN) * forms(password).len() as u32;
-        for_all_forms.min(self.limit).saturating_sub(taken)
+        let forms = forms(password).len() as u32;
+        let slowest = &mut self.measurement.write().await.slowest;
+        let total = (slowest.mul_f64(MARGIN) * forms).min(self.limit);
+        if taken > total && !slowest.is_zero() {
+            // The machine is busier than when it was measured. This refusal is too slow, so the next ones follow it.
+            *slowest = (taken / forms).max(*slowest);
+        }
+        total.saturating_sub(taken)
     }
 }
 
@@ -154,6 +159,17 @@ mod tests {
         ] {
             refusal_time.measurement.write().await.slowest = ms(slowest);
             assert_eq!(refusal_time.rest(password.into(), ms(taken)).await, ms(rest));
+        }
+    }
+
+    #[tokio::test]
+    async fn only_a_check_that_has_outlasted_the_wait_prolongs_it() {
+        let ms = Duration::from_millis;
+        let refusal_time = RefusalTime::new(Duration::from_secs(10));
+        for (slowest, taken, next_total) in [(0, 400, 0), (250, 370, 375), (250, 400, 600)] {
+            refusal_time.measurement.write().await.slowest = ms(slowest);
+            refusal_time.rest("a mare".into(), ms(taken)).await;
+            assert_eq!(refusal_time.rest("a mare".into(), ms(0)).await, ms(next_total));
         }
     }
 
