@@ -9,7 +9,7 @@ use crate::{Organisations, entity::role, error::Error, foundation::call::Call};
 
 /// Returns those of some permissions that a role of one of the applications has. Needs the scope `clients.read`.
 ///
-/// Serves 0.6: its identity service asks this for a scope such as `read:bills`, and ignores the scope if the RPC is gone.
+/// Serves 0.6: its identity service asks this for a scope such as `read:bills`, and without an answer ignores it.
 pub(crate) async fn find_role_permissions(
     service: &Organisations,
     call: &Call,
