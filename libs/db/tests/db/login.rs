@@ -178,7 +178,9 @@ async fn serve_tls(certificate: &str, message: &str) -> SocketAddr {
     let ca = CertificateDer::from_pem_file(format!("{CERTIFICATES}/{certificate}")).unwrap();
     let key = PrivateKeyDer::from_pem_file(format!("{CERTIFICATES}/self-signed/tls.key")).unwrap();
     let key = CertifiedKey::new(vec![ca], aws_lc_rs::sign::any_supported_type(&key).unwrap());
-    let config = ServerConfig::builder()
+    let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
+        .with_safe_default_protocol_versions()
+        .unwrap()
         .with_no_client_auth()
         .with_cert_resolver(Arc::new(SingleCertAndKey::from(key)));
     let acceptor = TlsAcceptor::from(Arc::new(config));
