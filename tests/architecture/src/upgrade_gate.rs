@@ -1,6 +1,9 @@
-//! Rule: the upgrade gate has only the features of the version that is not released yet.
+//! Rule: the upgrade gate has only the features of the version that is not released yet, and no code serves a running
+//! release before the last one.
 //!
 //! Only the last release runs beside this version. If it handles a feature, nothing is left to wait for.
+
+use std::{path::Path, process::Command};
 
 use crate::source::Source;
 
@@ -27,9 +30,37 @@ pub fn expired_rows(sources: &[Source], version: (u16, u16)) -> Vec<String> {
     violations
 }
 
+/// Returns each comment like `Serves 0.6: …` in the product, as `PATH:LINE:Serves MAJOR.MINOR:`.
+///
+/// # Panics
+///
+/// `grep` fails.
+#[must_use]
+pub fn marks(root: &Path) -> String {
+    let mut grep = Command::new("grep");
+    grep.args(["-rnoIE", r"Serves [0-9]+\.[0-9]+:", "deploy", "libs", "proto", "services"]);
+    let output = grep.current_dir(root).output().expect("grep starts");
+    assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+/// Returns the [`marks`] that name another release than the one before `version`.
+#[must_use]
+pub fn expired_marks(marks: &str, (major, minor): (u16, u16)) -> Vec<String> {
+    let current = format!("Serves {major}.{}:", minor - 1);
+    marks.lines().filter(|mark| !mark.ends_with(&current)).map(str::to_owned).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_mark_expires_when_its_release_is_no_longer_the_last() {
+        let marks = "libs/a.rs:3:Serves 0.9:\n";
+        assert_eq!(expired_marks(marks, (0, 10)), [""; 0]);
+        assert_eq!(expired_marks(marks, (0, 11)), [marks.trim()]);
+    }
 
     #[test]
     fn a_row_expires_with_the_next_version() {

@@ -167,6 +167,10 @@ fn the_upgrade_gate_waits_only_for_the_last_release() {
          checks and their tests. Keep any backfill that waited for it.",
         &upgrade_gate::expired_rows(&WORKSPACE.sources, (major, minor)),
     );
+    assert_rule(
+        "This code serves a release that can no longer run beside this version. Delete it.",
+        &upgrade_gate::expired_marks(&upgrade_gate::marks(&WORKSPACE.root), (major, minor)),
+    );
 }
 
 fn names_are_spelled_once() {
