@@ -43,7 +43,8 @@ pub struct MailboxEntry {
 }
 
 impl Mailbox {
-    pub(crate) fn new(directory: &Path, clock: Clock) -> Self {
+    /// Opens the mailbox in a folder.
+    pub fn new(directory: &Path, clock: Clock) -> Self {
         Self { directory: directory.to_owned(), clock, writing: Arc::default() }
     }
 
@@ -119,7 +120,7 @@ impl Mailbox {
         let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
         let read = |id| {
             let raw = std::fs::read(self.directory.join(format!("{id}.eml")))?;
-            let mail = MessageParser::default().parse(&raw);
+            let mail = MessageParser::default().parse_headers(&raw);
             Ok((id, mail.and_then(|mail| mail.message_id().map(str::to_owned))))
         };
         self.mails()?.into_iter().map(read).collect()

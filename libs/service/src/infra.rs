@@ -15,7 +15,7 @@ use crate::{
     Collector, HttpClient, InProcess, Keys, Peers, ProcessKind, Settings, Signer, VerifyingKey,
     telemetry,
 };
-use mail::{Mail, MailUrl, Sms, SmtpOptions};
+use mail::{Mail, MailUrl, Mailbox, Sms, SmtpOptions};
 
 /// The infrastructure of a process: all parts that differ between embedded use and production.
 #[derive(Clone)]
@@ -32,6 +32,8 @@ pub struct Infra {
     pub cache: Cache,
     /// The mail transport. Only the mailer and the all-in-one process have one.
     pub mail: Option<Mail>,
+    /// The embedded mailbox, which erasures must reach. It stays in the data folder when a mail server replaces it.
+    pub mailbox: Option<Mailbox>,
     /// The keys that verify access tokens.
     pub keys: Keys,
     /// The other services, if all run in this process.
@@ -61,6 +63,7 @@ impl Infra {
             let options = SmtpOptions { http: http.transpose()?, ..settings.smtp_options() };
             Mail::open(&settings.smtp_url, options, &clock)
         };
+        let mail = sends_mail.then(open_mail).transpose()?;
         Ok(Self {
             version,
             bus: Bus::open(
@@ -69,7 +72,11 @@ impl Infra {
                 settings.retry_steps.clone(),
             ),
             cache: Cache::open(&settings.cache_url, settings.cache_ca.as_deref())?,
-            mail: sends_mail.then(open_mail).transpose()?,
+            mailbox: match &mail {
+                Some(Mail::Mailbox(mailbox)) => Some(mailbox.clone()),
+                _ => None,
+            },
+            mail,
             keys,
             in_process: None,
             clock,

@@ -106,8 +106,7 @@ struct Notification {
     purge_cursors: purge::Cursors,
     instruments: Instruments,
     bounce_webhook: WebhookReader,
-    /// The mail transport, if the mailer runs in this process.
-    mail: Option<mail::Mail>,
+    mailbox: Option<mail::Mailbox>,
     /// The waiting times between delayed attempts.
     retry_steps: RetrySteps,
     delivery_retention: kernel::Duration,
@@ -146,7 +145,7 @@ impl Notification {
             purge_cursors: purge::Cursors::default(),
             instruments: Instruments::new(),
             bounce_webhook: WebhookReader::new(&infra.settings),
-            mail: infra.mail.clone(),
+            mailbox: infra.mailbox.clone(),
             retry_steps: infra.settings.retry_steps.clone(),
             delivery_retention: infra.settings.delivery_retention,
             sender_domains: infra.settings.mail_sender_domains.clone(),

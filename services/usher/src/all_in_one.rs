@@ -5,7 +5,7 @@
 use std::{
     io::{self, ErrorKind},
     net::{IpAddr, Ipv4Addr, SocketAddr},
-    path::Path,
+    path::{Path, PathBuf},
     time::{Duration, Instant},
 };
 
@@ -28,6 +28,9 @@ use crate::{
     example::{self, ExampleClients},
     language_folder, migrate, secret_key,
 };
+
+/// The embedded mailbox's place in the data folder.
+const MAILBOX_DIR: &str = "mailbox";
 
 /// The addresses on which an all-in-one process listens. Port 0 chooses a free port.
 #[derive(Clone, Copy, Debug)]
@@ -67,6 +70,7 @@ pub struct Prepared {
     /// True if the data folder is one of `usher up --example`.
     pub(crate) is_example: bool,
     example_clients: ExampleClients,
+    mailbox_dir: PathBuf,
 }
 
 /// A running all-in-one process.
@@ -128,7 +132,9 @@ pub async fn prepare(
     let file = data_dir.join(example::FILE_NAME);
     let example_clients =
         ExampleClients::parse(&std::fs::read_to_string(&file).unwrap_or_default());
-    Ok(Prepared { settings, addresses, sockets, is_example: file.exists(), example_clients })
+    let is_example = file.exists();
+    let mailbox_dir = data_dir.join(MAILBOX_DIR);
+    Ok(Prepared { settings, addresses, sockets, is_example, example_clients, mailbox_dir })
 }
 
 /// Returns true if a socket cannot be opened because another program has its port.
@@ -147,7 +153,7 @@ pub(crate) async fn embedded(
     raw.set_default("database_url", format!("sqlite:{}", data_dir.display()));
     raw.set_default("bus_url", "memory:");
     raw.set_default("cache_url", "memory:");
-    raw.set_default("smtp_url", format!("mailbox:{}", data_dir.join("mailbox").display()));
+    raw.set_default("smtp_url", format!("mailbox:{}", data_dir.join(MAILBOX_DIR).display()));
     if raw.text("smtp_url").starts_with("mailbox:") {
         raw.set_default("sms_url", "mailbox:");
     }
@@ -201,10 +207,11 @@ pub async fn start(
     registry: Registry,
     stop: CancellationToken,
 ) -> anyhow::Result<Running> {
-    let Prepared { settings, addresses, sockets, example_clients, .. } = prepared;
+    let Prepared { settings, addresses, sockets, example_clients, mailbox_dir, .. } = prepared;
     let in_process = InProcess::default();
-    let infra =
-        Infra { in_process: Some(in_process.clone()), ..Infra::open(settings, clock, VERSION)? };
+    let mut infra = Infra::open(settings, clock.clone(), VERSION)?;
+    infra.in_process = Some(in_process.clone());
+    infra.mailbox.get_or_insert_with(|| mail::Mailbox::new(&mailbox_dir, clock));
     let report_old_data = |migration: &Migration| {
         if migration.kept.is_some() {
             println!("{migration}");

@@ -11,7 +11,7 @@ use prost::Message as _;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Caller;
 
-use super::{prune_mailbox::prune_mailbox, publish};
+use super::{mailbox_retention::prune_mailbox, publish};
 use crate::{
     Notification,
     domain::{delivery::Reason, template::Template},

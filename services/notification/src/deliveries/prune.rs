@@ -4,7 +4,7 @@ use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
 };
 
-use super::prune_mailbox::prune_mailbox;
+use super::mailbox_retention::prune_mailbox;
 use crate::{
     Notification,
     entity::{

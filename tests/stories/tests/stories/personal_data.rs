@@ -4,12 +4,35 @@ pub mod declaration;
 mod proof;
 mod routes;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, fs, time::SystemTime};
 
-use stories::Platform;
-use testkit::columns::Dump;
+use service::RawSettings;
+use stories::{Platform, running_clock};
+use testkit::{SmtpSink, columns::Dump, eventually};
 
 stories::on_both_databases!(every_text_or_binary_column_is_classified_once);
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn old_copies_and_a_replaced_mailbox_keep_no_erased_people() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let copy = folder.path().join("identity-format-5.db");
+    let file = fs::File::create(&copy).expect("a copy");
+    file.set_modified(SystemTime::UNIX_EPOCH).expect("an old copy");
+    // This email has no delivery, as after an erasure.
+    let id = kernel::Clock::System.new_id();
+    let email = folder.path().join(format!("mailbox/{id}.eml"));
+    fs::create_dir(folder.path().join("mailbox")).expect("a mailbox");
+    fs::write(&email, format!("Message-ID: <{id}.x@example.com>\r\n\r\nHi")).expect("an email");
+
+    let mail_server = SmtpSink::start().await;
+    let mut raw = RawSettings::default();
+    raw.set("smtp_url", format!("smtp://{}", mail_server.address()));
+    let _platform = Platform::on_localhost_with(folder, None, raw, running_clock()).await;
+    for file in [copy, email] {
+        let deleted = format!("{} is deleted", file.display());
+        eventually(&deleted, async || (!file.exists()).then_some(())).await;
+    }
+}
 
 async fn every_text_or_binary_column_is_classified_once(platform: Platform) {
     let dump = Dump::read(&platform.data_url()).await;

@@ -197,7 +197,7 @@ async fn a_hashed_suppression_keeps_both_reasons(test_infra: TestInfra) {
 
 async fn the_mailbox_forgets_the_emails_of_an_erased_person(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    let Some(mail::Mail::Mailbox(mailbox)) = &fixture.notification.mail else { panic!() };
+    let mailbox = fixture.notification.mailbox.as_ref().unwrap();
     let folder = fixture.test_infra.folder().join("mailbox");
     std::fs::create_dir_all(&folder).unwrap();
     let receive = |subject: &str, delivery: Delivery| {

@@ -4,7 +4,6 @@ use std::collections::HashSet;
 
 use db::DbErr;
 use kernel::{Duration, Uuid, first_id};
-use mail::Mail;
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
 use crate::{
@@ -20,7 +19,7 @@ const MAILBOX_SMS_RETENTION: Duration = Duration::hours(1);
 
 /// Deletes the emails whose delivery is gone, and the old messages that never had one.
 pub(super) async fn prune_mailbox(notification: &Notification) -> Result<(), DbErr> {
-    let Some(Mail::Mailbox(mailbox)) = &notification.mail else { return Ok(()) };
+    let Some(mailbox) = &notification.mailbox else { return Ok(()) };
     let failed = |error| DbErr::Custom(format!("the mailbox cannot be pruned: {error}"));
     // The emails are read first: each has its delivery before it is sent.
     let emails = mailbox.message_ids().map_err(failed)?.into_iter();
