@@ -11,7 +11,6 @@ use url::Url;
 use super::{
     client::{self, Client},
     organisations_claim::{NamedOrganisation, OrganisationsClaim},
-    parameters::MAX_REQUESTED_PERMISSIONS,
     terms::GrantTerms,
 };
 use crate::{
@@ -262,7 +261,8 @@ pub(super) fn requested_by(session: &client_session::Model) -> Option<Vec<String
 
 /// Narrows a token to the permissions in the `scope` of its request, if that names any (RFC 6749, 6).
 ///
-/// `limit` has the permissions that were requested before. It is `None` if the token could have all.
+/// `limit` has the permissions that were requested before. Without any, the request may name none: the person has not
+/// chosen the organisation at which they would hold.
 pub(super) fn narrow(
     limit: Option<Vec<String>>,
     scope: &str,
@@ -271,12 +271,9 @@ pub(super) fn narrow(
     if named.is_empty() {
         return Ok(limit);
     }
-    if named.len() > MAX_REQUESTED_PERMISSIONS {
-        return Err(Fields::rejected("scope", Malformed("at most 50 permissions")));
-    }
-    if let Some(limit) = limit {
-        named.retain(|permission| limit.contains(permission));
-    }
+    let expected = Malformed("no permissions, unless the sign-in has asked for some");
+    let limit = limit.ok_or_else(|| Fields::rejected("scope", expected))?;
+    named.retain(|permission| limit.contains(permission));
     Ok(Some(named))
 }
 

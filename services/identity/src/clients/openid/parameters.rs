@@ -18,7 +18,7 @@ use crate::{
 /// Maximum size of an OpenID Connect `nonce`.
 const MAX_NONCE_BYTES: usize = 500;
 /// Maximum number of permissions in the `scope` of one sign-in.
-pub(super) const MAX_REQUESTED_PERMISSIONS: usize = 50;
+const MAX_REQUESTED_PERMISSIONS: usize = 50;
 
 /// The validated parameters of an authorisation request.
 pub(super) struct Parameters {

@@ -17,7 +17,6 @@ use crate::{
         organisations_claim::NamedOrganisation,
         terms::GrantTerms,
     },
-    domain::client_scope::has_permissions,
     entity::client_session,
     error::Error,
 };
@@ -50,13 +49,9 @@ pub(super) async fn issue(
     if actors.len() > MAX_TOKEN_EXCHANGES {
         return Err(Error::TargetInvalid("the token has passed through too many APIs"));
     }
-    if presented.requested_permissions.is_none() && has_permissions(scope) {
-        let expected = Malformed("no permissions, unless the sign-in has asked for some");
-        return Err(Fields::rejected("scope", expected).into());
-    }
+    let requested = listed_apis::narrow(presented.requested_permissions.clone(), scope)?;
     let (session, caller) = find_sign_in(identity, &presented, &actors).await?;
     let (target, api) = find_target(identity, &caller, &session, wanted).await?;
-    let requested = listed_apis::narrow(presented.requested_permissions.clone(), scope)?;
     let access = ApiAccess::new(target, &caller, api, &session, requested);
     // All scopes but the permissions are rights in Usher.
     let scope = access.scope("");

@@ -168,8 +168,7 @@ async fn a_scope_in_the_shape_of_a_permission_narrows_the_token_known_or_not(
     ] {
         let first = sign_in(&scene, SHOP, scope).await;
         let refreshed = ask_again(&first, "").await.unwrap();
-        let narrowed_later = ask_again(&sign_in(&scene, SHOP, "openid").await, scope).await;
-        for tokens in [first, refreshed, narrowed_later.unwrap()] {
+        for tokens in [first, refreshed] {
             let token = claims(&scene, &tokens).await;
             assert_eq!(token["organisations"][0]["permissions"], json!(expected), "{scope}");
             let answer = introspect(&scene, SHOP, &tokens.access_token).await;
@@ -177,9 +176,10 @@ async fn a_scope_in_the_shape_of_a_permission_narrows_the_token_known_or_not(
         }
     }
 
-    let many = Vec::from_iter((0..51).map(|number| format!("read:{number}"))).join(" ");
-    let refused = ask_again(&sign_in(&scene, SHOP, "openid").await, &many).await;
+    let for_all_organisations = sign_in(&scene, SHOP, "openid").await;
+    let refused = ask_again(&for_all_organisations, "openid read:bills").await;
     assert_eq!(crate::testing::violations(refused), ["scope"]);
+    ask_again(&for_all_organisations, "openid").await.expect("a refusal uses up no token");
 }
 
 async fn no_refresh_widens_a_narrowed_sign_in(test_infra: TestInfra) {
