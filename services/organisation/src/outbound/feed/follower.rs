@@ -41,6 +41,7 @@ pub(super) struct Follower {
     after: Option<Cursor>,
     /// True if the caller has sent `after` as plain text, which can be a guess.
     is_plain: bool,
+    pub(super) page_time: Duration,
 }
 
 impl Follower {
@@ -59,7 +60,13 @@ impl Follower {
         let known = |number: &i32| Kind::iter().find(|it| i32::from(it.to_proto()) == *number);
         let kinds: Option<Vec<_>> = kinds.iter().map(known).collect();
         let kinds = fields.read("kinds", kinds.ok_or(Malformed("kinds of changes")));
-        Some(Self { organisation: organisation?, kinds: kinds?, after: after?, is_plain })
+        Some(Self {
+            organisation: organisation?,
+            kinds: kinds?,
+            after: after?,
+            is_plain,
+            page_time: PAGE_TIME,
+        })
     }
 
     /// Returns the next changes, and moves past them.
@@ -83,10 +90,7 @@ impl Follower {
         let begun = Instant::now();
         let mut rows = Vec::new();
         let mut passed = after.sequence;
-        while passed < end.sequence
-            && (rows.len() as u64) < page_size
-            && begun.elapsed() < PAGE_TIME
-        {
+        while passed < end.sequence && (rows.len() as u64) < page_size {
             let until = Ord::min(end.sequence, passed + WINDOW);
             let window = self
                 .select(kinds.clone(), sees_archived)
@@ -95,6 +99,9 @@ impl Follower {
                 .limit(page_size - rows.len() as u64);
             rows.extend(window.select_also(organisation::Entity).all(database).await?);
             passed = until;
+            if begun.elapsed() >= self.page_time {
+                break;
+            }
         }
         let last_of_full_page = rows.last().filter(|_| rows.len() as u64 == page_size);
         let has_more = last_of_full_page.is_some() || passed < end.sequence;
@@ -179,8 +186,10 @@ fn permission_for(kind: Kind) -> Permission {
 async fn limit_guesses(service: &Organisations, call: &Call, cursor: Cursor) -> Result<(), Error> {
     let counters = service.cache.counters();
     let key = EXPIRED_PLAIN_CURSORS.key(call.subject);
-    let may_try = counters.value(&key).await < EXPIRED_PLAIN_CURSORS.maximum;
-    if may_try && exists(service.database.read(), cursor).await? {
+    // The counter is read after the query, so that the wrong guesses among simultaneous calls count too.
+    if exists(service.database.read(), cursor).await?
+        && counters.value(&key).await < EXPIRED_PLAIN_CURSORS.maximum
+    {
         return Ok(());
     }
     counters.count(&key, EXPIRED_PLAIN_CURSORS.window).await;

@@ -6,9 +6,11 @@ use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, IntoActi
 use testkit::{TestInfra, eventually};
 use tonic::{Code, Status, Streaming};
 
+use super::follower::Follower;
 use crate::{
     domain::cursor::Cursor,
     entity::{feed_entry, feed_queue, organisation},
+    foundation::call::Call,
     testing::{Account, TestService, metadata, reason, violations},
     tree::organisations::tests::{move_organisation, preview},
 };
@@ -219,6 +221,20 @@ async fn a_response_does_not_count_the_changes_of_other_tenants(test_infra: Test
     }
     let full = ListChangesRequest { page_size: 1, ..after(&root, &start) };
     assert!(list(&fixture, &owner, full).await.unwrap().has_more, "whether or not others follow");
+
+    // A page that runs out of time ends after its first query, and the next one goes on there.
+    let service = &fixture.service;
+    let mut fields = kernel::Fields::default();
+    let mut slow = Follower::parse(&mut fields, &service.cursor_key, &root, &start, &[]).unwrap();
+    slow.page_time = std::time::Duration::ZERO;
+    let action = kernel::AuditAction::InvitationsCreate;
+    let kind = crate::entity::invitation::InviterKind::Person;
+    let call = Call::of_inviter(service.database.read(), owner.id, kind, action, fixture.now());
+    let call = call.await.unwrap().unwrap();
+    let first = slow.next(service, &call, 100).await.unwrap();
+    assert_eq!((kinds(&first), first.has_more), (vec![], true));
+    let second = slow.next(service, &call, 100).await.unwrap();
+    assert_eq!((kinds(&second), second.has_more), (vec![ChangeKind::Membership], false));
 }
 
 async fn a_plain_cursor_works_but_cannot_be_guessed(test_infra: TestInfra) {
