@@ -65,11 +65,13 @@ impl RefusalTime {
 
     async fn rest(&self, password: SecretString, taken: Duration) -> Duration {
         let forms = forms(password).len() as u32;
-        let slowest = &mut self.measurement.write().await.slowest;
+        let Measurement { slowest, at, .. } = &mut *self.measurement.write().await;
         let total = (slowest.mul_f64(MARGIN) * forms).min(self.limit);
         if taken > total && !slowest.is_zero() {
-            // The machine is busier than when it was measured. This refusal is too slow, so the next ones follow it.
+            // The machine is busier than when it was measured. This refusal is too slow, so the next ones follow it
+            // until the timer's next run, which measures again.
             *slowest = (taken / forms).max(*slowest);
+            *at = Time::default();
         }
         total.saturating_sub(taken)
     }
