@@ -1,6 +1,6 @@
 //! The rules by which releases up to 0.6.0 have stored days: version 2025b of the IANA database.
 
-use chrono::NaiveTime;
+use chrono::NaiveDate;
 use jiff::tz;
 
 use super::{TimeZone, timestamp};
@@ -45,13 +45,17 @@ impl ChangedZone {
         }
         for until_midnight in [Duration::zero(), Duration::seconds(1)] {
             let boundary = time + until_midnight;
-            let offset = self.former_rules.to_offset(timestamp(&boundary));
-            let local = boundary.naive_utc() + Duration::seconds(offset.seconds().into());
-            if local.time() == NaiveTime::MIN {
-                return self.zone.start_of(local.date()) - until_midnight;
+            let day = self.former_day(boundary);
+            if self.former_day(boundary - Duration::nanoseconds(1)) != day {
+                return self.zone.start_of(day) - until_midnight;
             }
         }
         time
+    }
+
+    fn former_day(&self, time: Time) -> NaiveDate {
+        let offset = self.former_rules.to_offset(timestamp(&time));
+        (time + Duration::seconds(offset.seconds().into())).date_naive()
     }
 }
 
@@ -67,6 +71,7 @@ mod tests {
             ("America/Edmonton", "2027-01-16T06:59:59Z", "2027-01-16T05:59:59Z"),
             ("America/Winnipeg", "2027-01-16T05:59:59Z", "2027-01-16T04:59:59Z"),
             ("America/Havana", "2027-01-16T04:59:59Z", "2027-01-16T03:59:59Z"),
+            ("America/Havana", "2027-03-14T04:59:59Z", "2027-03-14T03:59:59Z"),
             ("Africa/Casablanca", "2027-01-15T22:59:59Z", "2027-01-15T23:59:59Z"),
         ] {
             assert_eq!(keep_day(name, stored), expected.parse::<Time>().unwrap(), "{name}");

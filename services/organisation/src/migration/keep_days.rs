@@ -3,7 +3,10 @@
 use db::{DbErr, migration::Filling};
 use kernel::ChangedZone;
 use prost::Message as _;
-use sea_orm::{ActiveValue::Set, Condition, ExprTrait as _, IntoActiveModel, entity::prelude::*};
+use sea_orm::{
+    ActiveValue::Set, Condition, ExprTrait as _, IntoActiveModel, QuerySelect as _,
+    entity::prelude::*,
+};
 
 use crate::entity::{
     access_review, feed_queue, invitation, invitation_import_row, membership, organisation, removal,
@@ -66,7 +69,8 @@ where
     let recent = columns.iter().map(|column| column.gte(ChangedZone::SINCE));
     let is_recent = recent.fold(Condition::any(), Condition::add);
     let mut moved = Vec::new();
-    for row in E::find().filter(is_in_zone).filter(is_recent).all(&**tx).await? {
+    // The last release keeps running meanwhile, so the rows are locked.
+    for row in E::find().filter(is_in_zone).filter(is_recent).lock_exclusive().all(&**tx).await? {
         let mut change = row.clone().into_active_model();
         for &column in columns {
             if let Value::ChronoDateTimeUtc(Some(time)) = row.get(column)
@@ -85,7 +89,12 @@ where
 /// Moves the days in uploaded lists, whose rows name their own zone.
 async fn move_import_rows(tx: &db::Transaction, zone: &ChangedZone) -> Result<(), DbErr> {
     use invitation_import_row::{ActiveModel, Column, Entity};
-    for row in Entity::find().filter(Column::TimeZone.eq(zone.zone.name())).all(&**tx).await? {
+    for row in Entity::find()
+        .filter(Column::TimeZone.eq(zone.zone.name()))
+        .lock_exclusive()
+        .all(&**tx)
+        .await?
+    {
         let mut request = row.request()?;
         let Some(offer) = &mut request.invitation else { continue };
         let days = [&mut offer.membership_valid_from, &mut offer.membership_expires_at];
@@ -127,7 +136,7 @@ mod tests {
         let list = CreateInvitationImportRequest {
             organisation_id: root,
             file_name: "people.csv".to_owned(),
-            content: format!("Email,Last day\ncid@example.com,{STORED}\n").into(),
+            content: format!("email,membership_expires_at\ncid@example.com,{STORED}\n").into(),
             ..Default::default()
         };
         owner.invitation_imports().create_invitation_import(list).await.unwrap();
