@@ -26,4 +26,8 @@ async fn a_grant_to_several_members_proposes_only_the_default_role() {
     ask().await.says("name=\"grant\" value=\"teacher\" checked");
     double.roles_are(&["head"]);
     ask().await.says("name=\"grant\" value=\"head\">");
+    ask().await.does_not_say("grant-error");
+    let unanswered = format!("{form}&is_answer=yes");
+    let again = submit_signed_in(&double.gateway, "/organisations/o1/members", &unanswered).await;
+    again.says("id=\"grant-error\"");
 }

@@ -24,6 +24,7 @@ struct ChooseRole {
     people: String,
     /// The fields of the list's form.
     fields: Vec<(String, String)>,
+    error: Option<String>,
 }
 
 /// Asks which role the chosen members get in the application of the pressed button.
@@ -58,5 +59,8 @@ pub(super) async fn show(
     roles.sort_by_key(|role| role.key != application.default_role);
     let fields = form.without("grant");
     let list = list.clone();
-    Ok(page(StatusCode::OK, ChooseRole { tabs, list, application, roles, people, fields }))
+    // An answer comes back here only if it names no role.
+    let error = (form.text("is_answer") == "yes").then(|| crate::translate("invite-choose-role"));
+    let status = if error.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+    Ok(page(status, ChooseRole { tabs, list, application, roles, people, fields, error }))
 }
