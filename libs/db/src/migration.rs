@@ -48,32 +48,22 @@ const SHARED: &str = include_str!("migration/shared.sql");
 /// The steps of the tables that every service has.
 const SHARED_STEPS: &[Step] = &[
     Step {
-        format: 4,
-        oldest_reader: 1,
-        sql: include_str!("migration/format_4.sql"),
         postgres: include_str!("migration/format_4_postgres.sql"),
-        sqlite: "",
+        ..Step::new(4, include_str!("migration/format_4.sql"))
     },
     Step {
-        format: 5,
-        oldest_reader: 1,
-        sql: include_str!("migration/format_5.sql"),
         postgres: include_str!("migration/format_5_postgres.sql"),
-        sqlite: "",
+        ..Step::new(5, include_str!("migration/format_5.sql"))
     },
     Step {
-        format: 6,
         oldest_reader: 5,
-        sql: include_str!("migration/format_6.sql"),
         postgres: include_str!("migration/format_6_postgres.sql"),
-        sqlite: "",
+        ..Step::new(6, include_str!("migration/format_6.sql"))
     },
     Step {
-        format: 7,
         oldest_reader: 6,
-        sql: "",
         postgres: include_str!("migration/format_7_postgres.sql"),
-        sqlite: "",
+        ..Step::new(7, "")
     },
 ];
 
@@ -107,6 +97,13 @@ pub struct Step {
     pub postgres: &'static str,
     /// The SQL that follows on SQLite.
     pub sqlite: &'static str,
+}
+
+impl Step {
+    /// Returns a step with the same SQL for both engines, which locks out no release.
+    pub const fn new(format: i32, sql: &'static str) -> Self {
+        Self { format, oldest_reader: 1, sql, postgres: "", sqlite: "" }
+    }
 }
 
 /// The tables of format 0. They were made by many migrations, which the table `seaql_migrations` lists.

@@ -7,40 +7,18 @@ use db::migration::{Format0, Step, Tables};
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
     steps: &[
+        Step::new(2, include_str!("migration/format_2.sql")),
+        Step::new(3, include_str!("migration/format_3.sql")),
+        Step::new(4, include_str!("migration/format_4.sql")),
         Step {
-            format: 2,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_2.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 3,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_3.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 4,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_4.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 5,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_5.sql"),
             postgres: include_str!("migration/format_5_postgres.sql"),
             sqlite: include_str!("migration/format_5_sqlite.sql"),
+            ..Step::new(5, include_str!("migration/format_5.sql"))
         },
         Step {
-            format: 6,
-            oldest_reader: 5,
-            sql: include_str!("migration/format_6.sql"),
             postgres: include_str!("migration/format_6_postgres.sql"),
             sqlite: include_str!("migration/format_6_sqlite.sql"),
+            ..Step::new(6, include_str!("migration/format_6.sql"))
         },
     ],
     format_0: Some(Format0 { migrations: 4, fill: from_format_0::fill }),

@@ -69,27 +69,9 @@ const NAME: &str = "notification";
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
     steps: &[
-        Step {
-            format: 2,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_2.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 4,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_4.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 6,
-            oldest_reader: 5,
-            sql: include_str!("migration/format_6.sql"),
-            postgres: "",
-            sqlite: "",
-        },
+        Step::new(2, include_str!("migration/format_2.sql")),
+        Step::new(4, include_str!("migration/format_4.sql")),
+        Step::new(6, include_str!("migration/format_6.sql")),
     ],
     format_0: Some(Format0 { migrations: 11, fill: migration::from_format_0::fill }),
     ..Tables::new("notification", include_str!("migration/tables.sql"))

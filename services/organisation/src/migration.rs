@@ -22,41 +22,22 @@ use crate::{
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
     steps: &[
+        Step::new(2, include_str!("migration/format_2.sql")),
         Step {
-            format: 2,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_2.sql"),
-            postgres: "",
-            sqlite: "",
-        },
-        Step {
-            format: 3,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_3.sql"),
             postgres: include_str!("migration/format_3_postgres.sql"),
             sqlite: include_str!("migration/format_3_sqlite.sql"),
+            ..Step::new(3, include_str!("migration/format_3.sql"))
         },
         Step {
-            format: 4,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_4.sql"),
             postgres: include_str!("migration/format_4_postgres.sql"),
-            sqlite: "",
+            ..Step::new(4, include_str!("migration/format_4.sql"))
         },
         Step {
-            format: 5,
-            oldest_reader: 1,
-            sql: include_str!("migration/format_5.sql"),
             postgres: include_str!("migration/format_5_postgres.sql"),
             sqlite: include_str!("migration/format_5_sqlite.sql"),
+            ..Step::new(5, include_str!("migration/format_5.sql"))
         },
-        Step {
-            format: 6,
-            oldest_reader: 5,
-            sql: include_str!("migration/format_6.sql"),
-            postgres: "",
-            sqlite: "",
-        },
+        Step::new(6, include_str!("migration/format_6.sql")),
     ],
     conversions: &[(7, keep_days::convert)],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),
