@@ -152,7 +152,59 @@ impl identity::v1::User {
     }
 }
 
+impl identity::v1::Directory {
+    /// The fields that `UpdateDirectory` can always change.
+    pub const CHANGEABLE: [&str; 15] = [
+        "display_name",
+        "client_id",
+        "client_secret",
+        "client_secret_expires_on",
+        "domains",
+        "trusts_mfa",
+        "scope",
+        "form_post",
+        "ldap_url",
+        "ldap_bind_name",
+        "ldap_password",
+        "ldap_base",
+        "ldap_filter",
+        "authorities",
+        "search_organisation_ids",
+    ];
+}
+
+impl identity::v1::SocialProvider {
+    /// The fields that `UpdateSocialProvider` can change. Under another issuer, a linked subject could be somebody else.
+    pub const CHANGEABLE: [&str; 7] = [
+        "display_name",
+        "client_id",
+        "client_secret",
+        "client_secret_expires_on",
+        "authorities",
+        "scope",
+        "form_post",
+    ];
+}
+
 impl organisation::v1::Invitation {
+    /// The fields of an offer, as a field mask names them.
+    pub const OFFER: [&str; 14] = [
+        "roles",
+        "first_name",
+        "last_name",
+        "institution",
+        "attributes",
+        "phone",
+        "application_id",
+        "application_roles",
+        "locale",
+        "personal_message",
+        "membership_valid_from",
+        "membership_expires_at",
+        "source_id",
+        "callback_url",
+    ];
+
     /// Returns the language that the invitation names, or an empty text.
     pub fn named_locale(&self) -> &str {
         if self.is_locale_unset { "" } else { &self.locale }

@@ -111,22 +111,5 @@ fn creation(path: &'static str) -> Operation {
 }
 
 fn changeable() -> Vec<Field> {
-    Field::some::<Directory>(&[
-        "display_name",
-        "issuer",
-        "client_id",
-        "client_secret",
-        "client_secret_expires_on",
-        "domains",
-        "trusts_mfa",
-        "scope",
-        "form_post",
-        "ldap_url",
-        "ldap_bind_name",
-        "ldap_password",
-        "ldap_base",
-        "ldap_filter",
-        "authorities",
-        "search_organisation_ids",
-    ])
+    Field::some::<Directory>(&[&["issuer"][..], &Directory::CHANGEABLE].concat())
 }

@@ -279,23 +279,8 @@ fn service(call: &Call) -> InvitationServiceClient<Peer> {
 
 /// Returns the fields that creating and changing an invitation share.
 fn offer() -> Vec<Field> {
-    let mut fields = Field::some::<Invitation>(&[
-        "roles",
-        "display_name",
-        "first_name",
-        "last_name",
-        "institution",
-        "attributes",
-        "phone",
-        "application_id",
-        "application_roles",
-        "locale",
-        "personal_message",
-        "membership_valid_from",
-        "membership_expires_at",
-        "source_id",
-        "callback_url",
-    ]);
+    let mut fields =
+        Field::some::<Invitation>(&[&["display_name"][..], &Invitation::OFFER].concat());
     fields.push(Field::text(
         "role",
         "The key of a role of the organisation, or else of the application, instead of `roles`; \

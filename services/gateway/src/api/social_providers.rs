@@ -5,16 +5,6 @@ use serde_json::json;
 
 use super::openapi::{Endpoint, Field, Operation};
 
-const CHANGEABLE: &[&str] = &[
-    "display_name",
-    "client_id",
-    "client_secret",
-    "client_secret_expires_on",
-    "authorities",
-    "scope",
-    "form_post",
-];
-
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
         Operation::get("/api/social-providers", 200)
@@ -27,7 +17,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("createSocialProvider", "Create a social provider")
             .idempotent()
             .body(Field::some::<SocialProvider>(&["preset", "issuer"]))
-            .body(Field::some::<SocialProvider>(CHANGEABLE))
+            .body(Field::some::<SocialProvider>(&SocialProvider::CHANGEABLE))
             .body(Field::all::<CreateSocialProviderRequest>(&["social_provider"]))
             .required(&["client_id", "client_secret"])
             .body_example(json!({
@@ -50,7 +40,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::patch("/api/social-providers/{id}", 200)
             .named("updateSocialProvider", "Change a social provider")
             .conditional()
-            .body(Field::some::<SocialProvider>(CHANGEABLE))
+            .body(Field::some::<SocialProvider>(&SocialProvider::CHANGEABLE))
             .body([Field::etag()])
             .body_example(json!({"client_secret": "SECRET"}))
             .answers::<SocialProvider>()

@@ -371,7 +371,7 @@ fn parse_invitation(
     let organisation = fields.read(at("organisation_id"), parse_id(&invitation.organisation_id));
     let email = fields.read(at("email"), EmailAddress::parse(&invitation.email));
     let mut offer = Offer::default();
-    for field in Offer::FIELDS {
+    for field in Invitation::OFFER {
         offer.read_field(field, invitation, service.clock.now(), &mut fields, prefix);
     }
     offer.check(&mut fields, prefix);

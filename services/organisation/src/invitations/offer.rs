@@ -57,24 +57,6 @@ pub(crate) struct Offer {
 }
 
 impl Offer {
-    /// The fields of an offer, as a field mask names them.
-    pub(crate) const FIELDS: [&str; 14] = [
-        "roles",
-        "first_name",
-        "last_name",
-        "institution",
-        "attributes",
-        "phone",
-        "application_id",
-        "application_roles",
-        "locale",
-        "personal_message",
-        "membership_valid_from",
-        "membership_expires_at",
-        "source_id",
-        "callback_url",
-    ];
-
     /// Returns the offer of an existing invitation.
     pub(crate) fn of(row: &invitation::Model) -> Self {
         Self {

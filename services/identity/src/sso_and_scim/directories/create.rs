@@ -12,7 +12,7 @@ use service::Caller;
 
 use super::{
     MAX_DIRECTORIES, describe, index, publish_change,
-    settings::{CHANGEABLE, Settings, parse_issuer},
+    settings::{Settings, parse_issuer},
 };
 use crate::{
     Identity,
@@ -83,7 +83,7 @@ fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<
         ..Default::default()
     };
     let mut settings = Settings { row, domains: Vec::new() };
-    settings.apply(identity, wanted, &Mask::of(&CHANGEABLE), &mut fields)?;
+    settings.apply(identity, wanted, &Mask::of(&Directory::CHANGEABLE), &mut fields)?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }

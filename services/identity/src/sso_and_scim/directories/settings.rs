@@ -24,25 +24,6 @@ const MAX_CA_BYTES: usize = 32_000;
 /// Size of a directory's issuer, client ID, secret or LDAP name.
 const MAX_FIELD_BYTES: usize = 500;
 
-/// The fields that can be changed.
-pub(super) const CHANGEABLE: [&str; 15] = [
-    "display_name",
-    "client_id",
-    "client_secret",
-    "client_secret_expires_on",
-    "domains",
-    "trusts_mfa",
-    "scope",
-    "form_post",
-    "ldap_url",
-    "ldap_bind_name",
-    "ldap_password",
-    "ldap_base",
-    "ldap_filter",
-    "authorities",
-    "search_organisation_ids",
-];
-
 /// Domains of one directory, and organisations that may search it.
 const MAX_ITEMS: usize = 100;
 

@@ -1,4 +1,4 @@
-use api::identity::v1::{UpdateDirectoryRequest, UpdateDirectoryResponse};
+use api::identity::v1::{Directory, UpdateDirectoryRequest, UpdateDirectoryResponse};
 use kernel::{Fields, Malformed, Mask, parse_id};
 use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
@@ -7,7 +7,7 @@ use super::{
     describe, index,
     provider::Client,
     publish_change, removed_domains, secret_health,
-    settings::{CHANGEABLE, Settings, parse_issuer},
+    settings::{Settings, parse_issuer},
 };
 use crate::{
     Identity,
@@ -30,7 +30,7 @@ pub(crate) async fn update(
     let wanted = directory.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("directory.id", parse_id(&wanted.id));
-    let changeable = [CHANGEABLE.as_slice(), &["issuer"]].concat();
+    let changeable = [Directory::CHANGEABLE.as_slice(), &["issuer"]].concat();
     let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &changeable);
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     require_operator(identity, caller).await?;
@@ -84,7 +84,11 @@ pub(crate) async fn update(
         ended =
             removed_domains::begin(identity, &tx, settings.row.clone(), &former_domains).await?;
     }
-    let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
+    let named = Directory::CHANGEABLE
+        .into_iter()
+        .filter(|name| mask.has(name))
+        .map(str::to_owned)
+        .collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;
     if !validate_only {
         tx.commit().await?;

@@ -1,5 +1,6 @@
 use api::identity::v1::{
-    CreateSocialProviderRequest, CreateSocialProviderResponse, SocialProviderChanged,
+    CreateSocialProviderRequest, CreateSocialProviderResponse, SocialProvider,
+    SocialProviderChanged,
 };
 use kernel::{Fields, Malformed, Mask, parse_key};
 use sea_orm::{
@@ -8,10 +9,7 @@ use sea_orm::{
 };
 use service::Caller;
 
-use super::{
-    describe, publish_change,
-    settings::{self, CHANGEABLE},
-};
+use super::{describe, publish_change, settings};
 use crate::{
     Identity,
     entity::{
@@ -54,7 +52,13 @@ pub(crate) async fn create(
         created_at: identity.clock.now(),
         ..Default::default()
     };
-    settings::apply(identity, &mut row, &wanted, &Mask::of(&CHANGEABLE), &mut fields)?;
+    settings::apply(
+        identity,
+        &mut row,
+        &wanted,
+        &Mask::of(&SocialProvider::CHANGEABLE),
+        &mut fields,
+    )?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }

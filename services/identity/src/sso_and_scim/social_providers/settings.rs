@@ -15,17 +15,6 @@ use crate::{
     },
 };
 
-/// The fields that can be changed. Under another issuer, a linked subject could be somebody else.
-pub(super) const CHANGEABLE: [&str; 7] = [
-    "display_name",
-    "client_id",
-    "client_secret",
-    "client_secret_expires_on",
-    "authorities",
-    "scope",
-    "form_post",
-];
-
 /// Takes over the fields that the mask names, and notes every wrong one.
 pub(super) fn apply(
     identity: &Identity,

@@ -1,11 +1,10 @@
-use api::identity::v1::{UpdateSocialProviderRequest, UpdateSocialProviderResponse};
+use api::identity::v1::{
+    SocialProvider, UpdateSocialProviderRequest, UpdateSocialProviderResponse,
+};
 use kernel::{Fields, Mask, parse_id};
 use service::Caller;
 
-use super::{
-    describe, save_change,
-    settings::{self, CHANGEABLE},
-};
+use super::{describe, save_change, settings};
 use crate::{
     Identity,
     entity::social_provider,
@@ -26,7 +25,8 @@ pub(crate) async fn update(
     let wanted = social_provider.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("social_provider.id", parse_id(&wanted.id));
-    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &CHANGEABLE);
+    let mask =
+        Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &SocialProvider::CHANGEABLE);
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     require_operator(identity, caller).await?;
 
@@ -51,7 +51,8 @@ pub(crate) async fn update(
         row.is_secret_refused =
             secret_health::stays_refused(identity, Client::from(&before), Client::from(&row));
     }
-    let named = Vec::from_iter(CHANGEABLE.into_iter().filter(|name| mask.has(name)));
+    let named =
+        Vec::from_iter(SocialProvider::CHANGEABLE.into_iter().filter(|name| mask.has(name)));
     save_change(identity, &tx, caller, &mut row, &named).await?;
     if !validate_only {
         tx.commit().await?;
