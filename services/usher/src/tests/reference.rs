@@ -126,7 +126,7 @@ fn sections(parent: &Command, path: &str, level: usize) -> Vec<String> {
         for argument in command.get_arguments() {
             let is_built_in = matches!(argument.get_long(), Some("help" | "version"));
             let is_shared = is_config(argument) || (is_client && is_client_option(argument));
-            if !is_built_in && !is_shared {
+            if !is_built_in && !is_shared && !argument.is_hide_set() {
                 own.push(argument);
             }
         }

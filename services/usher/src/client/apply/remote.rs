@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use anyhow::anyhow;
 use api::{
     descriptors::{self, reflect},
     identity::v1::{GetDirectoryRequest, GetServiceAccountRequest, GetSocialProviderRequest},
@@ -55,11 +54,6 @@ pub(super) fn has_reason(error: &anyhow::Error, reasons: &[Reason]) -> bool {
 /// Describes a refused call for the operator. Other errors stay as they are.
 pub(super) fn describe(error: anyhow::Error) -> anyhow::Error {
     match error.downcast_ref::<Status>() {
-        Some(status) if status.code() == Code::Unimplemented => {
-            anyhow!(
-                "the service lacks an RPC: check --identity and --server, and that both run this version"
-            )
-        }
         Some(status) => to_error(status),
         None => error,
     }
