@@ -92,26 +92,26 @@ pub fn first_id(at: Time) -> Uuid {
     Uuid::from_u128(milliseconds << 80)
 }
 
-/// A random identifier (UUIDv4), which reveals nothing, not even its creation time. `None` if the machine has
-/// no random bytes.
-pub fn random_id() -> Option<Uuid> {
-    let mut bytes = [0; 16];
-    aws_lc_rs::rand::fill(&mut bytes).ok()?;
-    Some(uuid::Builder::from_random_bytes(bytes).into_uuid())
+/// Random bytes for secrets.
+pub fn random_bytes<const N: usize>() -> [u8; N] {
+    let mut bytes = [0; N];
+    aws_lc_rs::rand::fill(&mut bytes).expect("AWS-LC returns no error, but aborts");
+    bytes
 }
 
-/// A random secret: 256 bits as 43 URL-safe characters. `None` if the machine has no random bytes.
-pub fn random_secret() -> Option<String> {
+/// A random identifier (UUIDv4), which reveals nothing, not even its creation time.
+pub fn random_id() -> Uuid {
+    uuid::Builder::from_random_bytes(random_bytes()).into_uuid()
+}
+
+/// A random secret: 256 bits as 43 URL-safe characters.
+pub fn random_secret() -> String {
     use base64::Engine as _;
-    let mut bytes = [0; 32];
-    aws_lc_rs::rand::fill(&mut bytes).ok()?;
-    Some(base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(bytes))
+    base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(random_bytes::<32>())
 }
 
 /// The SHA-256 hash of some bytes (FIPS 180-4).
 pub fn sha256(bytes: &[u8]) -> [u8; 32] {
     let digest = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, bytes);
-    let mut hash = [0; 32];
-    hash.copy_from_slice(digest.as_ref());
-    hash
+    digest.as_ref().try_into().expect("SHA-256 has 32 bytes")
 }

@@ -93,9 +93,8 @@ pub(crate) fn require_worker(caller: &Caller) -> Result<(), Error> {
 }
 
 /// Returns the `Message-ID` for a new email.
-fn new_message_id(notification: &Notification, delivery: Uuid) -> Result<String, Error> {
-    let secret = kernel::random_secret().ok_or(Error::NoRandomness)?;
-    Ok(message_id(delivery, &secret, &notification.mail_domain))
+fn new_message_id(notification: &Notification, delivery: Uuid) -> String {
+    message_id(delivery, &kernel::random_secret(), &notification.mail_domain)
 }
 
 /// Publishes the new state of a delivery, if other services need to know it.

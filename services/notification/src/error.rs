@@ -105,9 +105,6 @@ pub(crate) enum Error {
     /// The organisation or application has reached this limit of overridden templates.
     #[error("no more templates can be overridden here: the limit is {0}")]
     TemplateLimitReached(u64),
-    /// The machine has no random bytes, which a `Message-ID` needs.
-    #[error("the machine has no random bytes")]
-    NoRandomness,
     /// Another service failed with this code, or did not answer.
     #[error("a service that this call needs is unavailable: try again in a moment")]
     PeerUnavailable(Code),
@@ -146,7 +143,7 @@ impl From<Error> for Status {
             }
             Error::Database(cause) => return service::internal(cause),
             Error::Template(cause) => return service::internal(cause),
-            Error::NoRandomness | Error::WithoutScope(..) => return service::internal(&error),
+            Error::WithoutScope(..) => return service::internal(&error),
             Error::PeerUnavailable(code) => {
                 tracing::warn!(?code, "another service is unavailable");
                 PeerUnavailable

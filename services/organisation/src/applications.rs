@@ -62,12 +62,6 @@ async fn require_feed_access(
     Ok(())
 }
 
-/// Creates a client secret. Only its hash is stored.
-fn new_client_secret() -> Result<String, Error> {
-    let secret = kernel::random_secret();
-    secret.ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))
-}
-
 /// Returns true if an application is removed, but its last access webhook is still on its way.
 ///
 /// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the

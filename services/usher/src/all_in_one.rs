@@ -371,7 +371,7 @@ async fn key_of_folder(
              `head -c 32 /dev/urandom | base64 > '{path}'`"
         );
     }
-    let secret = random_secret()?;
+    let secret = kernel::random_secret();
     if is_dry_run {
         return Ok(secret);
     }
@@ -380,10 +380,6 @@ async fn key_of_folder(
     file.write_all(secret.as_bytes())?;
     file.sync_all()?;
     Ok(secret)
-}
-
-pub(crate) fn random_secret() -> anyhow::Result<String> {
-    kernel::random_secret().context("the operating system returned no random bytes")
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ mod team;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use anyhow::{Context as _, ensure};
+use anyhow::ensure;
 use askama::Template;
 use axum::{
     Router,
@@ -240,8 +240,8 @@ impl Example {
         callback: &str,
         wanted: &[(&str, &str)],
     ) -> anyhow::Result<(String, String)> {
-        let random = || kernel::random_secret().context("this machine has no random bytes");
-        let (attempt, verifier) = (random()?, random()?);
+        let attempt = kernel::random_secret();
+        let verifier = kernel::random_secret();
         let state = format!("{attempt}.{client_id}");
         let challenge = URL_SAFE_NO_PAD.encode(kernel::sha256(verifier.as_bytes()));
         let redirect_url = format!("{}{callback}", self.issuer);

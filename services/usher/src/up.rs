@@ -98,7 +98,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     }
     let has_default_owner = options.example.is_some() && default_to_example_owner(&mut raw);
     if options.example.is_some() || options.apply.is_some() {
-        raw.set_default("provisioning_secret", all_in_one::random_secret()?);
+        raw.set_default("provisioning_secret", kernel::random_secret());
     }
     // Fewer log lines keep the printed addresses visible. USHER_LOG_FILTER=info shows every request.
     raw.set_default("log_filter", "warn");

@@ -171,7 +171,7 @@ impl Bench {
             self.send(Method::GET, &format!("/Users?filter=userName+eq+\"{email}\""), None).await?;
             let user = json!({
                 "schemas": [ScimClient::USER],
-                "externalId": kernel::random_id().context("random bytes")?,
+                "externalId": kernel::random_id(),
                 "userName": email,
                 "active": true,
                 "emails": [{ "primary": true, "type": "work", "value": email }],

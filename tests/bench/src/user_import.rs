@@ -79,7 +79,7 @@ fn write_file(path: &Path, root: &str, people: u32) -> Result<()> {
         let office = format!("office{}", number % ORGANISATIONS);
         let line = json!({
             "type": "person",
-            "subject": kernel::random_id().context("random bytes")?,
+            "subject": kernel::random_id(),
             "email": format!("person{number}@example.com"),
             "email_verified": true,
             "display_name": format!("First{} Last{number}", number % 1_000),

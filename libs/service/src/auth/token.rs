@@ -96,14 +96,12 @@ impl Signer {
     pub fn derive(secret: &[u8]) -> Self {
         let root = hmac::Key::new(hmac::HMAC_SHA256, secret);
         let seed = hmac::sign(&root, b"access-token-signing");
-        // PKCS #8 (RFC 8410): a fixed head before the 32 bytes of the seed.
-        let mut der = b"\x30\x2e\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20".to_vec();
-        der.extend(seed.as_ref());
         let pair = Ed25519KeyPair::from_seed_unchecked(seed.as_ref())
             .unwrap_or_else(|_| unreachable!("an HMAC-SHA-256 has the 32 bytes of a seed"));
+        let der = pair.to_pkcs8v1().expect("a valid key has an encoding");
         let public_key = pair.public_key().as_ref().to_vec();
         Self {
-            encoding: EncodingKey::from_ed_der(&der),
+            encoding: EncodingKey::from_ed_der(der.as_ref()),
             verifying: VerifyingKey { key_id: thumbprint(&public_key), public_key },
         }
     }

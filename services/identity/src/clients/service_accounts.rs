@@ -38,12 +38,7 @@ use crate::{
 
 /// The hash of a secret, which is stored in its place.
 pub(crate) fn hash(secret: &str) -> Vec<u8> {
-    aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, secret.as_bytes()).as_ref().to_vec()
-}
-
-pub(crate) fn new_secret() -> Result<String, Error> {
-    let secret = kernel::random_secret();
-    secret.ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))
+    kernel::sha256(secret.as_bytes()).to_vec()
 }
 
 /// Locks and returns an account that can be changed. `None` if there is no such account.

@@ -64,22 +64,6 @@ impl NewPassword {
     }
 }
 
-/// The characters of generated passwords, which nobody has to type.
-const LETTERS_AND_DIGITS: &[u8; 62] =
-    b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
-
-/// Makes a password of 32 letters and digits (190 bits) from random bytes. `None` if there are too few usable
-/// bytes.
-///
-/// Bytes from 248 are skipped. Each character then stands for exactly four of the other bytes, so all
-/// characters are equally likely.
-pub(crate) fn letters_and_digits(random: &[u8]) -> Option<String> {
-    let usable = random.iter().filter(|byte| **byte < 248);
-    let characters = usable.map(|byte| char::from(LETTERS_AND_DIGITS[usize::from(byte % 62)]));
-    let password: String = characters.take(32).collect();
-    (password.len() == 32).then_some(password)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -92,24 +76,5 @@ mod tests {
         for bad in ["fourteen chars", &"an old grey mare ".repeat(8)] {
             assert!(NewPassword::parse(bad).is_err(), "{bad:?}");
         }
-    }
-
-    #[test]
-    fn all_letters_and_digits_are_equally_likely() {
-        let mut counts = std::collections::HashMap::new();
-        for byte in 0..=u8::MAX {
-            for character in letters_and_digits(&[byte; 32]).unwrap_or_default().chars().take(1) {
-                *counts.entry(character).or_insert(0) += 1;
-            }
-        }
-        assert_eq!(counts.len(), 62);
-        assert!(counts.iter().all(|(c, count)| c.is_ascii_alphanumeric() && *count == 4));
-    }
-
-    #[test]
-    fn too_few_random_bytes_give_no_password() {
-        assert_eq!(letters_and_digits(&[0; 31]), None);
-        assert_eq!(letters_and_digits(&[255; 64]), None);
-        assert_eq!(letters_and_digits(&[0; 64]), Some("a".repeat(32)));
     }
 }

@@ -28,7 +28,7 @@ impl GroupService for FakeOrganisations {
             let code = Code::AlreadyExists;
             return Err(service::refusal("organisation.usher", code, reason, "no", &[], None));
         }
-        let id = kernel::random_id().unwrap().to_string();
+        let id = kernel::random_id().to_string();
         let group = Group { id, directory_id, display_name, ..Default::default() };
         state.groups.push(Group { member_ids, ..group.clone() });
         Ok(Response::new(CreateGroupResponse { group: Some(group) }))

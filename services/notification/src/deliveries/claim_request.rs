@@ -111,7 +111,7 @@ impl ClaimRequest {
             last_error: String::new(),
             claim_id: None,
             claim_expires_at: None,
-            message_id: new_message_id(notification, id)?,
+            message_id: new_message_id(notification, id),
             created_at: now,
             updated_at: now,
             reason: String::new(),

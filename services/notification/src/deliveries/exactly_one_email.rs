@@ -124,7 +124,7 @@ impl Claims<'_> {
                 return Ok(ClaimDeliveryResponse { delivery, ..Default::default() });
             }
             if starts_again {
-                row.start_again(new_message_id(self.notification, row.id)?);
+                row.start_again(new_message_id(self.notification, row.id));
             }
         }
         if row.state == State::Sending {

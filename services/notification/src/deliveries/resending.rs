@@ -47,7 +47,7 @@ pub(super) async fn requeue(
     attempt::mark_all_lost(tx, rows, now).await?;
     for row in &mut *rows {
         row.claim_id = None;
-        row.start_again(new_message_id(notification, row.id)?);
+        row.start_again(new_message_id(notification, row.id));
         row.change_state(State::Queued, reason(row), now);
     }
     delivery::save_all(tx, rows.to_vec()).await?;

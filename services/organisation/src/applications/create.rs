@@ -8,7 +8,6 @@ use service::Event;
 use super::{
     apis,
     chosen_credentials::{Chosen, NEVER_USED},
-    new_client_secret,
     platform_only_settings::{require_api, require_subject_source, settle_registration},
     require_feed_access,
     settings::{
@@ -75,7 +74,7 @@ pub(crate) async fn create(
         return Err(Error::Invalid(fields));
     };
     require_callable(&service.webhooks, &settings.row, None)?;
-    let client_secret = chosen.client_secret.clone().map_or_else(new_client_secret, Ok)?;
+    let client_secret = chosen.client_secret.clone().unwrap_or_else(kernel::random_secret);
     let client_secret = (!public).then_some(client_secret);
 
     let id = chosen.id.unwrap_or_else(|| service.clock.new_id());

@@ -2,7 +2,7 @@ use api::organisation::v1::{RotateClientSecretRequest, RotateClientSecretRespons
 use kernel::{Fields, parse_id};
 use service::parse_overlap;
 
-use super::{client_secret, new_client_secret};
+use super::client_secret;
 use crate::{
     Organisations,
     entity::role,
@@ -29,7 +29,7 @@ pub(crate) async fn rotate_client_secret(
 
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
-    let client_secret = new_client_secret()?;
+    let client_secret = kernel::random_secret();
     let rotated = client_secret::replace(&change, &found, &client_secret, overlap).await?;
     let default = role::by_id(&change, [rotated.default_role_id]).await?.to_string();
     let application = Some(rotated.into_proto(default, change.now));

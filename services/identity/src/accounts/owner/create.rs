@@ -1,4 +1,3 @@
-use anyhow::Context as _;
 use api::identity::v1::PlatformOwnerCreated;
 use sea_orm::{ActiveValue::Set, entity::prelude::*, sea_query::OnConflict};
 use secrecy::{ExposeSecret as _, SecretString};
@@ -38,7 +37,7 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
     let (password, generated) = match &settings.owner_password {
         Some(password) => (password.clone(), None),
         None => {
-            let password = generate()?;
+            let password = generate();
             (password.clone(), Some(password))
         }
     };
@@ -91,9 +90,8 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
 }
 
 /// Generates a password of 20 characters (120 random bits), which a person can still copy by hand.
-fn generate() -> anyhow::Result<SecretString> {
-    let secret = kernel::random_secret().context("the machine has no random bytes")?;
-    Ok(SecretString::from(secret.chars().take(20).collect::<String>()))
+fn generate() -> SecretString {
+    kernel::random_secret().chars().take(20).collect::<String>().into()
 }
 
 #[cfg(test)]

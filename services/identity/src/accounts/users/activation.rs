@@ -14,11 +14,10 @@ use crate::{
 };
 
 /// Returns the row of a new user with the status `invited`, without a name and a password.
-pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error> {
-    Ok(user::ActiveModel {
+pub(crate) fn new_row(email: &str, now: Time) -> user::ActiveModel {
+    user::ActiveModel {
         // The inviter sees the identifier. A creation time in it would reveal whether the account is new.
-        id: Set(random_id()
-            .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?),
+        id: Set(random_id()),
         email: Set(email.to_owned()),
         display_name: Set(String::new()),
         status: Set(user::Status::Invited),
@@ -26,7 +25,7 @@ pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error
         updated_at: Set(now),
         invited_at: Set(now),
         ..Default::default()
-    })
+    }
 }
 
 /// Locks the user who has an address. An address without one gets a user with the status `invited`.
@@ -36,7 +35,7 @@ pub(crate) async fn lock_or_create(
     now: Time,
 ) -> Result<user::Model, Error> {
     let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
-    let insert = user::Entity::insert(new_row(email, now)?).on_conflict(taken);
+    let insert = user::Entity::insert(new_row(email, now)).on_conflict(taken);
     insert.exec_without_returning(&**tx).await?;
     let holder =
         user::Entity::find().filter(user::Column::Email.eq(email)).lock(LockType::NoKeyUpdate);

@@ -4,8 +4,8 @@ use api::identity::v1::{
     BatchCreateInvitedUsersRequest, BatchCreateInvitedUsersResponse, CreateInvitedUserRequest,
     CreateInvitedUserResponse, User,
 };
-use aws_lc_rs::rand::{SecureRandom as _, SystemRandom};
 use kernel::{DisplayName, Duration, EmailAddress, Fields, Time, parse_id};
+use rand::distr::{Alphanumeric, SampleString as _};
 use sea_orm::{
     ActiveValue::Set,
     ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QueryTrait as _,
@@ -17,7 +17,6 @@ use service::{Caller, RequestKey, batch};
 use super::activation::new_row;
 use crate::{
     Identity,
-    domain::password_policy,
     entity::{scim_user::given_up_addresses, user},
     error::Error,
     foundation::{device::network::ClientNetwork, idempotency::request_key},
@@ -216,24 +215,19 @@ async fn of_emails(
 
 async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::ActiveModel, Error> {
     let password_hash = match wanted.random_password {
-        true => Some(identity.hashing.hash(ClientNetwork::PLATFORM, new_password()?).await?),
+        true => Some(identity.hashing.hash(ClientNetwork::PLATFORM, new_password()).await?),
         false => None,
     };
     Ok(user::ActiveModel {
         display_name: Set(wanted.display_name.clone()),
         password_hash: Set(password_hash),
-        ..new_row(wanted.email.as_str(), identity.clock.now())?
+        ..new_row(wanted.email.as_str(), identity.clock.now())
     })
 }
 
-fn new_password() -> Result<SecretString, Error> {
-    // Mapping bytes to characters discards about 2 in 64. So 64 bytes are plenty for a password of 32 characters.
-    let mut bytes = [0; 64];
-    let filled = SystemRandom::new().fill(&mut bytes);
-    let password = filled.ok().and_then(|()| password_policy::letters_and_digits(&bytes));
-    password
-        .map(SecretString::from)
-        .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))
+/// Returns a password of 32 letters and digits (190 bits).
+fn new_password() -> SecretString {
+    Alphanumeric.sample_string(&mut rand::rng(), 32).into()
 }
 
 #[cfg(test)]
@@ -291,8 +285,8 @@ mod tests {
         for hash in hashes {
             assert!(hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{hash}");
         }
-        let one = new_password().unwrap();
-        let other = new_password().unwrap();
+        let one = new_password();
+        let other = new_password();
         assert_eq!(one.expose_secret().len(), 32);
         assert_ne!(one.expose_secret(), other.expose_secret());
     }

@@ -35,8 +35,7 @@ pub(crate) async fn renew_recovery_codes(
     let user = user.filter(|user| user.has_strong_factor()).ok_or(Error::FactorNotFound)?;
     let earlier = factor::Entity::delete_many().filter(Column::UserId.eq(user.id));
     earlier.filter(Column::Kind.eq(Kind::RecoveryCode)).exec(&*tx).await?;
-    let seed =
-        random_id().ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+    let seed = random_id();
     let recovery_codes = recovery_codes::derive(identity, seed);
     changes::insert(&tx, &recovery_codes::rows(identity, user.id, &recovery_codes)).await?;
     changes::announce(identity, &tx, &user, Change::CodesRenewed, Some(caller)).await?;

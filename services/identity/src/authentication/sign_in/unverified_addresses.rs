@@ -72,8 +72,7 @@ pub(super) async fn continue_with_new_account(
 ) -> Result<(), Error> {
     let now = identity.clock.now();
     let old = challenge.user.id;
-    let new =
-        random_id().ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+    let new = random_id();
     let imported = user::Model { email: placeholder(old), ..challenge.user.clone() };
     set_addresses(tx, &challenge.user, &imported, now).await?;
     challenge.user = create(identity, tx, new, challenge).await?;

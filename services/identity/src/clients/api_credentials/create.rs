@@ -13,7 +13,7 @@ use service::Caller;
 use super::{authorise, lock, of_organisation, of_peer, to_protos};
 use crate::{
     Identity,
-    clients::service_accounts::{begin_session, commit_deletion, hash, new_secret, publish_change},
+    clients::service_accounts::{begin_session, commit_deletion, hash, publish_change},
     entity::{
         client_id,
         service_account::{Entity, Model},
@@ -48,7 +48,7 @@ pub(crate) async fn create(
     let limit = authorise(identity, caller, check).await?.limit;
 
     let id = identity.clock.new_id();
-    let secret = new_secret()?;
+    let secret = kernel::random_secret();
     let tx = identity.database.begin().await?;
     // A root has no row in this service, so concurrent calls take turns at the lock of its identifier.
     client_id::lock(&tx, &organisation_id, false).await?;

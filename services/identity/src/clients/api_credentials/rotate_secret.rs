@@ -6,11 +6,7 @@ use kernel::{Fields, parse_id};
 use service::{Caller, parse_overlap};
 
 use super::{authorise, lock, to_protos};
-use crate::{
-    Identity,
-    clients::service_accounts::{commit_secret, new_secret},
-    error::Error,
-};
+use crate::{Identity, clients::service_accounts::commit_secret, error::Error};
 
 /// Gives a credential a new secret, and returns it. Needs an owner who could grant all of its roles.
 ///
@@ -36,7 +32,7 @@ pub(crate) async fn rotate_secret(
     };
     authorise(identity, caller, check).await?;
 
-    let secret = new_secret()?;
+    let secret = kernel::random_secret();
     let tx = identity.database.begin().await?;
     let before = lock(&tx, organisation, id).await?;
     let after = commit_secret(identity, tx, before, &secret, overlap, caller).await?;

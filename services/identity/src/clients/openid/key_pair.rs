@@ -23,8 +23,6 @@ pub(super) enum KeyPair {
 }
 
 /// Creates a private key, in the form of PKCS #8. For RSA, this keeps a core busy for up to a second.
-///
-/// `None` if the machine has no random bytes.
 pub(super) fn create(algorithm: Algorithm) -> Option<Vec<u8>> {
     match algorithm {
         Algorithm::Rs256 => {

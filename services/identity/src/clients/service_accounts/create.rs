@@ -7,9 +7,7 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 use service::Caller;
 use tonic::Code;
 
-use super::{
-    begin_session, change_event, hash, new_secret, publish_event, require_operator, workload,
-};
+use super::{begin_session, change_event, hash, publish_event, require_operator, workload};
 use crate::{
     Identity,
     accounts::users::organisation_path,
@@ -70,7 +68,7 @@ pub(crate) async fn create(
     }
 
     let id = identity.clock.new_id();
-    let secret = secret.map_or_else(new_secret, Ok)?;
+    let secret = secret.unwrap_or_else(kernel::random_secret);
     let tx = identity.database.begin().await?;
     client_id::lock(&tx, &name, false).await?;
     if client_id::is_reserved(&tx, &name).await? {

@@ -2,7 +2,7 @@ use api::identity::v1::{RotateServiceAccountSecretRequest, RotateServiceAccountS
 use kernel::{Fields, parse_id};
 use service::{Caller, parse_overlap};
 
-use super::{commit_secret, lock, new_secret, require_owner};
+use super::{commit_secret, lock, require_owner};
 use crate::{Identity, error::Error};
 
 /// Gives a service account a new secret, and returns it. Only the platform owner may do this.
@@ -21,7 +21,7 @@ pub(crate) async fn rotate_secret(
     let (Some(id), Some(overlap)) = (id, overlap) else { return Err(Error::Invalid(fields)) };
     require_owner(identity, caller).await?;
 
-    let secret = new_secret()?;
+    let secret = kernel::random_secret();
     let tx = identity.database.begin().await?;
     let (before, _) = lock(&tx, id).await?.ok_or(Error::ServiceAccountNotFound)?;
     let after = commit_secret(identity, tx, before, &secret, overlap, caller).await?;

@@ -178,8 +178,7 @@ impl<'a> Matcher<'a> {
             Some(user) if user.status == Status::Invited => Some(user.id),
             Some(user) => return Ok(Action::Join(user)),
         };
-        let id = subject_as_id(&entry.person.subject).or_else(random_id);
-        let id = id.ok_or("the machine has no random bytes")?;
+        let id = subject_as_id(&entry.person.subject).unwrap_or_else(random_id);
         if self.known.users.contains_key(&id) {
             return Err(TAKEN_SUBJECT.to_owned());
         }

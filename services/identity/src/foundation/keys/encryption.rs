@@ -3,7 +3,6 @@
 use aws_lc_rs::{
     aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey},
     error::Unspecified,
-    rand::{SystemRandom, generate},
 };
 use kernel::{SealKey, Sealed, Uuid};
 
@@ -12,7 +11,7 @@ use crate::error::Error;
 /// Encrypts the secret of a row. The result begins with the nonce.
 pub(crate) fn encrypt(key: &SealKey, row: Uuid, mut text: Vec<u8>) -> Result<Vec<u8>, Error> {
     let failed = |_| Error::Internal("a secret cannot be encrypted".to_owned());
-    let nonce: [u8; NONCE_LEN] = generate(&SystemRandom::new()).map_err(failed)?.expose();
+    let nonce: [u8; NONCE_LEN] = kernel::random_bytes();
     let unique = Nonce::assume_unique_for_key(nonce);
     let cipher = cipher(&key.secret(sealed(row))).map_err(failed)?;
     cipher.seal_in_place_append_tag(unique, Aad::empty(), &mut text).map_err(failed)?;

@@ -9,7 +9,7 @@ use service::Caller;
 use super::{base_url, tokens};
 use crate::{
     Identity,
-    clients::service_accounts::{hash, new_secret},
+    clients::service_accounts::hash,
     entity::{
         directory,
         scim_token::{self, Column, Entity, REVOKED},
@@ -42,7 +42,7 @@ pub(crate) async fn rotate_token(
     let (Some(id), Some(overlap)) = (id, overlap) else { return Err(Error::Invalid(fields)) };
     require_owner(identity, caller).await?;
 
-    let secret = format!("{}{}", tokens::PREFIX, new_secret()?);
+    let secret = format!("{}{}", tokens::PREFIX, kernel::random_secret());
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
     if row.is_draft() {

@@ -82,30 +82,17 @@ pub(super) async fn read(
 
 /// Leaves out the fields that were not asked for, and may not have been read.
 pub(crate) fn trim(application: Application) -> Application {
-    let Application {
-        id,
-        client_id,
-        public,
-        open,
-        scopes,
-        organisation_needed,
-        organisations_claim,
-        attribute_keys,
-        apis,
-        access_from_api,
-        ..
-    } = application;
     Application {
-        id,
-        client_id,
-        public,
-        open,
-        scopes,
-        organisation_needed,
-        organisations_claim,
-        attribute_keys,
-        apis,
-        access_from_api,
+        id: application.id,
+        client_id: application.client_id,
+        public: application.public,
+        open: application.open,
+        scopes: application.scopes,
+        organisation_needed: application.organisation_needed,
+        organisations_claim: application.organisations_claim,
+        attribute_keys: application.attribute_keys,
+        apis: application.apis,
+        access_from_api: application.access_from_api,
         ..Default::default()
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn write(key: &SealKey, cursor: Cursor) -> String {
         let position = (cursor.sequence as u128) << 80 | (cursor.seconds as u128) << 40;
         loop {
             let mut block = position.to_be_bytes();
-            aws_lc_rs::rand::fill(&mut block[11..])?;
+            block[11..].copy_from_slice(&kernel::random_bytes::<5>());
             cipher.encrypt(&mut block)?;
             // Serves 0.6: it takes only such a block, about one in five, for a far-off position. So after a rollback it
             // answers `CURSOR_EXPIRED`, from which followers recover by themselves.

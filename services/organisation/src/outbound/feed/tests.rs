@@ -205,10 +205,12 @@ async fn a_response_does_not_count_the_changes_of_other_tenants(test_infra: Test
     let start = cursor(&fixture, &owner, &root).await;
     assert_ne!(cursor(&fixture, &owner, &root).await, start, "equal cursors show an idle platform");
 
-    // This entry of the other tenant stands for more than one query looks at.
+    // These entries of the other tenant stand for more than one query looks at.
     let last = last_entry(&fixture).await;
-    let later = feed_entry::Model { sequence: last.sequence + 15_000, ..last }.into_active_model();
-    let insert = feed_entry::Entity::insert(later);
+    let later = [9_000, 15_000].map(|distance| {
+        feed_entry::Model { sequence: last.sequence + distance, ..last.clone() }.into_active_model()
+    });
+    let insert = feed_entry::Entity::insert_many(later);
     insert.exec_without_returning(fixture.service.database.write()).await.unwrap();
     fixture.member("ada@example.com", &root, &["user"]).await;
 

@@ -49,9 +49,7 @@ pub(crate) async fn redirect(
     // A browser keeps its secret, so that two tabs can sign in at once.
     let browser_token = Some(browser_token)
         .filter(|it| it.len() == BROWSER_TOKEN_LENGTH)
-        .or_else(kernel::random_secret);
-    let browser_token = browser_token
-        .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+        .unwrap_or_else(kernel::random_secret);
     pending.store(identity, &browser_token).await?;
     Ok(Redirect { url, browser_token })
 }
