@@ -10,6 +10,3 @@ lint:
 breaking:
   use:
     - FILE
-  except:
-    # Releases before 0.3.0 had no Go packages.
-    - FILE_SAME_GO_PACKAGE

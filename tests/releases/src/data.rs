@@ -6,7 +6,9 @@
 //! - `secret.key`: the key of the data.
 //! - `notes.json`: the [`Notes`] of the people.
 
+pub mod college;
 mod company;
+mod conflicts;
 pub mod customer;
 mod factors;
 mod notes;
@@ -30,7 +32,7 @@ pub use company::{
     IMPORTED_PASSWORD, MIA, MIA_SUBJECT, NOAH, follow_feed, import, send_webhooks_to,
 };
 pub use factors::{JUDY, answer_with_passkey};
-pub use notes::{Company, Customer, Factors, Notes, OpenId, School, Trust};
+pub use notes::{College, Company, Customer, Factors, Notes, OpenId, School, Trust};
 pub use people::{invite_and_revoke, invite_grace};
 pub use school::{KEN, LENA, LOGO, sign_in_at_directory};
 

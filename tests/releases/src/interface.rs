@@ -39,14 +39,3 @@ pub async fn list(program: &Path) -> anyhow::Result<BTreeSet<String>> {
     let routes = [rest::of_routes(&document), rest::of_discovery(&discovery)];
     Ok([commands, settings, answers].into_iter().chain(routes).flatten().collect())
 }
-
-/// Returns true if a program takes a command, an option or a setting that it does not list.
-pub fn takes(program: &Path, fact: &str) -> anyhow::Result<bool> {
-    if fact.starts_with("usher ") {
-        command_line::takes(program, fact)
-    } else if fact.starts_with("USHER_") {
-        settings::takes(program, fact)
-    } else {
-        Ok(false)
-    }
-}

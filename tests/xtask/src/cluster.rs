@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// The commit of the last release, from which the cluster trial and the fault `upgrade` upgrade.
-pub const RELEASE: &str = "cb3d498";
+pub const RELEASE: &str = "00d4fbc";
 
 /// Makes the images, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
 ///

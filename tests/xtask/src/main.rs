@@ -80,9 +80,9 @@ that is built already.
 package dpkg-dev. Like `image`, it takes `--program PATH`.
 
 `release` builds the commit, and starts the same servers. It writes the folder tests/releases/COMMIT,
-with which tests then compare all later versions. Run it once after each release, and commit the
-folder. The program of the release stays at target/releases/COMMIT/usher. If the folder exists,
-`release` only builds the program.
+whose data all later versions must open, and replaces the interface in tests/releases/last. Run it
+once after each release, and commit both. The program of the release stays at
+target/releases/COMMIT/usher. If the folder exists, `release` only builds the program.
 
 Environment variables of the tests:
   USHER_TEST_FULL        full sizes: more rounds, inputs and connections; set outside the main suite

@@ -11,8 +11,8 @@ use rustix::process::Signal;
 
 use crate::{cargo, group::Group, interruption::Interruption, program, progress::step};
 
-/// People have data of this commit, but its interface was never released.
-const ONLY_DATA: &str = "c31d241";
+/// The files that describe an interface. Only those of the last release are kept, in `tests/releases/last`.
+const INTERFACE: [&str; 3] = ["interface.txt", "proto.binpb", "queues.txt"];
 
 /// Builds a released commit, and writes its folder in `tests/releases`. If there is one, it stays as it is.
 ///
@@ -37,17 +37,17 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
     }
     // The folder appears only when it is complete, so that a failed run can be repeated.
     let draft = tempfile::tempdir_in(root.join("tests/releases"))?;
-    let mut arguments = vec![text(&usher)?, text(draft.path())?, "data"];
-    if commit != ONLY_DATA {
-        let mut buf = Command::new("bash");
-        buf.arg(root.join(".ci/run")).args(["buf", "build", "--exclude-source-info", "--output"]);
-        complete(buf.arg(draft.path().join("proto.binpb")).arg(&sources))?;
-        fs::copy(sources.join("deploy/chart/values.yaml"), draft.path().join("values.yaml"))?;
-        arguments.push("interface");
-    }
+    let mut buf = Command::new("bash");
+    buf.arg(root.join(".ci/run")).args(["buf", "build", "--exclude-source-info", "--output"]);
+    complete(buf.arg(draft.path().join("proto.binpb")).arg(&sources))?;
+    fs::copy(sources.join("deploy/chart/values.yaml"), draft.path().join("values.yaml"))?;
+    let arguments = [text(&usher)?, text(draft.path())?];
     let code =
         program::run("releases", "dev", &program::WORKSPACE, &arguments, None, interruption)?;
     if code == ExitCode::SUCCESS {
+        for file in INTERFACE {
+            fs::rename(draft.path().join(file), folder.with_file_name("last").join(file))?;
+        }
         fs::rename(draft.keep(), folder)?;
     }
     Ok(code)

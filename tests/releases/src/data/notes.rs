@@ -33,6 +33,8 @@ pub struct Notes {
     pub customer: Option<Customer>,
     /// The organisation that has booked an application. `None` for releases before 0.5.0.
     pub trust: Option<Trust>,
+    /// The organisation with a join link. `None` for releases before 0.6.0.
+    pub college: Option<College>,
     /// The secret of the service account [`super::PORTAL`].
     pub portal_secret: String,
     /// The head of the history, as `usher audit verify` shows it.
@@ -146,6 +148,29 @@ pub struct Trust {
     pub user_handle: Value,
     /// The identifier of another root, which is suspended.
     pub suspended: String,
+}
+
+/// A root in Vancouver, and what the features of 0.6.0 have left.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct College {
+    /// The identifier of the root, which has the time zone.
+    pub id: String,
+    /// The identifier of the organisation below it, where Hana has a last day.
+    pub faculty: String,
+    /// The identifier of Hana's account.
+    pub hana: String,
+    /// The root's default application, a public client with the device grant.
+    pub library: String,
+    /// The refresh token of Hana's sign-in there.
+    pub refresh_token: String,
+    /// The path of the join link's page.
+    pub join_link: String,
+    /// The path of the invitation link that Ines got from it.
+    pub invitation_link: String,
+    /// The identifier of an invitation with a first and a last day.
+    pub dated_invitation: String,
+    /// The identifier of a directory that has an open conflict of each kind.
+    pub directory: String,
 }
 
 /// The secrets of a person's second factors.

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform, faketime_library};
 use testkit::{HttpSink, Kubernetes, Reply, eventually, with_token};
 
-use super::{Notes, OpenId, PORTAL, company, customer, run_command, school, text, trust};
+use super::{Notes, OpenId, PORTAL, college, company, customer, run_command, school, text, trust};
 
 const ADA: &str = "ada@example.com";
 /// He wants no mails.
@@ -27,9 +27,9 @@ const WORDS: &str = "Subject: Welcome to {{ organisation_name }}\n\n[Your first 
 
 /// Returns the stopped platform, and what the people know.
 ///
-/// The owner has nine organisations, which have all kinds of data. Six invitations are pending:
+/// The owner has eleven organisations, which have all kinds of data. These invitations are pending:
 ///
-/// - The mails to Eve, Lena and Rita were sent.
+/// - The mails to Eve, Lena, Rita and the college's invitees were sent.
 /// - The mail to Wim is held since a restore.
 /// - The mail to Frank waits, because the mail server refused it for now.
 /// - The invitation of Grace was stored just before the crash. Its event is still in the outbox.
@@ -100,6 +100,7 @@ pub(super) async fn use_program(
     let customer_paths =
         customer::complete(&mut customer, &platform, &owner, &company.scim_token).await;
     let (trust, trust_paths) = trust::create(&platform, &owner).await?;
+    let (college, college_paths) = college::create(program, &platform, &owner, settings).await?;
     let portal_secret = create_portal(&platform, &owner).await?;
     let credentials = ("USHER_TOKEN", owner.token());
     fs::write(platform.folder().join("words.md"), WORDS)?;
@@ -156,7 +157,7 @@ pub(super) async fn use_program(
         format!("/api/applications/{}/failed-callbacks", company.wiki),
         format!("/api/directories/{}/conflicts", school.directory),
     ];
-    for path in paths.into_iter().chain(customer_paths).chain(trust_paths) {
+    for path in paths.into_iter().chain(customer_paths).chain(trust_paths).chain(college_paths) {
         responses.insert(path.clone(), owner.get(&path).await.expect(200));
     }
     let mut outputs = BTreeMap::new();
@@ -189,6 +190,7 @@ pub(super) async fn use_program(
         company: Some(company),
         customer: Some(customer),
         trust: Some(trust),
+        college: Some(college),
         portal_secret,
         history_head,
         responses,

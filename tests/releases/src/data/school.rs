@@ -55,7 +55,7 @@ pub(super) async fn create(
     platform.link_mailed_to(KEN).await;
     let claims = json!({ "oid": "ken", "email": KEN, "xms_edov": true, "name": "Ken Thompson" });
     issuer.answer_with(claims, Signature::Genuine);
-    let ken = sign_in_at_directory(platform, &issuer, &directory).await?;
+    let ken = sign_in_at_directory(platform, &issuer, &directory, KEN).await?;
     let ken = ken.user.with_context(|| format!("Ken was refused: {:?}", ken.failure))?.id;
 
     let roles = format!("/api/applications/{application}/roles");
@@ -72,14 +72,15 @@ pub(super) async fn create(
     Ok(School { id, factors, directory, issuer: issuer.url, ken, invitation_link })
 }
 
-/// Signs Ken in at his directory, which answers with the claims that the caller has chosen.
+/// Signs a person in at a directory, which answers with the claims that the caller has chosen.
 pub async fn sign_in_at_directory(
     platform: &Platform,
     issuer: &Issuer,
     directory: &str,
+    email: &str,
 ) -> anyhow::Result<FinishDirectorySignInResponse> {
     let mut directories = DirectoryServiceClient::new(platform.identity());
-    let person = Some(Person::Email(KEN.to_owned()));
+    let person = Some(Person::Email(email.to_owned()));
     let request = BeginDirectorySignInRequest { person, ..Default::default() };
     let begun = directories.begin_directory_sign_in(request).await?.into_inner();
     let (code, state) = issuer.visit(&begun.url);

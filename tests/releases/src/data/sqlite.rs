@@ -10,9 +10,7 @@ pub(super) async fn dump(folder: &Path, service: &str) -> anyhow::Result<String>
     let mut text = "PRAGMA defer_foreign_keys = on;\n".to_owned();
     let tables = "FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";
     let names = rows(&database, &format!("SELECT name {tables} ORDER BY rowid")).await?;
-    let create =
-        "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type = 'index', rowid";
-    for sql in rows(&database, create).await? {
+    for sql in rows(&database, &format!("SELECT sql {tables} ORDER BY rowid")).await? {
         writeln!(text, "{sql};")?;
     }
     for table in names {
@@ -24,6 +22,11 @@ pub(super) async fn dump(folder: &Path, service: &str) -> anyhow::Result<String>
         for row in rows(&database, &all).await? {
             writeln!(text, "INSERT INTO {table} VALUES ({row});")?;
         }
+    }
+    // Triggers come last, or they would add rows a second time.
+    let others = "FROM sqlite_schema WHERE type <> 'table' AND sql IS NOT NULL";
+    for sql in rows(&database, &format!("SELECT sql {others} ORDER BY rowid")).await? {
+        writeln!(text, "{sql};")?;
     }
     database.close().await;
     Ok(text)

@@ -79,12 +79,3 @@ fn details(line: &str) -> Vec<String> {
         value.map(str::to_owned).into_iter().collect()
     }
 }
-
-/// Returns true if a program takes a call that its help does not list, such as one with the old name of an
-/// option.
-pub(super) fn takes(program: &Path, call: &str) -> anyhow::Result<bool> {
-    let words = call.split(' ').skip(1).map(|word| if word.starts_with('<') { "x" } else { word });
-    let refusal = errors(&run(program, &words.chain(["--help"]).collect::<Vec<_>>(), &[])?);
-    // The `x` may be no valid value, but then its option exists.
-    Ok(refusal.is_empty() || refusal.contains("invalid value 'x'"))
-}

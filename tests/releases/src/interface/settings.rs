@@ -48,9 +48,3 @@ pub(super) fn list(program: &Path) -> anyhow::Result<BTreeSet<String>> {
     }
     Ok(facts)
 }
-
-/// Returns true if a program takes a setting, even if its help does not list it.
-pub(super) fn takes(program: &Path, name: &str) -> anyhow::Result<bool> {
-    let refusal = errors(&run(program, &["migrate"], &[UNKNOWN, (name, "/no/such/file")])?);
-    Ok(!refusal.contains(&format!("{name}: there is no such setting")))
-}

@@ -20,7 +20,18 @@ use testkit::{
     servers::{PostgresDatabase, Servers},
 };
 
-use crate::{backfills, company, customer, school, trust};
+use crate::{backfills, college, company, customer, school, trust};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_sqlite_data_of_00d4fbc() {
+    people_go_on("00d4fbc/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn people_go_on_with_postgres_data_of_00d4fbc() {
+    people_go_on("00d4fbc/postgres").await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_cb3d498() {
@@ -90,8 +101,8 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
-async fn people_go_on_after_a_copy_of_cb3d498_to_postgres() {
-    people_go_on_after_a_copy("cb3d498/sqlite").await;
+async fn people_go_on_after_a_copy_of_00d4fbc_to_postgres() {
+    people_go_on_after_a_copy("00d4fbc/sqlite").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -156,6 +167,13 @@ async fn people_go_on_with(data: &str, loaded: Data) {
         trust::the_root_stays_suspended(&platform, trust).await;
         trust::zoe_signs_in_with_her_linked_identity(&platform, &social_issuer, trust).await;
         trust::quinn_signs_in_with_his_passkey_alone(&platform, trust).await;
+    }
+    if let Some(college) = &notes.college {
+        college::first_and_last_days_keep_their_day(&owner, college).await;
+        college::the_join_link_and_its_invitation_work(&platform, &owner, college).await;
+        college::the_default_application_is_offered(&owner, college).await;
+        college::the_device_stays_signed_in(&platform, college).await;
+        college::each_conflict_can_be_decided(&owner, college).await;
     }
     calls_to_the_application_have_the_old_signature(&platform, &owner, &notes).await;
     eve_enrols_with_her_old_link(&platform, &notes).await;
@@ -289,7 +307,7 @@ async fn kill_and_repeat_upgrade(name: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn sqlite_files_are_migrated_only_under_the_last_release() {
-    for (name, is_migrated) in [("701281a/sqlite", false), ("cb3d498/sqlite", true)] {
+    for (name, is_migrated) in [("cb3d498/sqlite", false), ("00d4fbc/sqlite", true)] {
         let data = Data::load(name).await;
         // The last of the services' files is open, as in a running release.
         let url = DatabaseUrl::parse(&data.url).expect("a URL");

@@ -1,4 +1,5 @@
 mod backfills;
+mod college;
 mod company;
 mod customer;
 mod data;

@@ -6,7 +6,7 @@ use api::organisation::v1::{
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use kernel::Clock;
 use releases::data::{
-    Factors, JUDY, LENA, LOGO, Notes, School, answer_with_passkey, sign_in_at_directory,
+    Factors, JUDY, KEN, LENA, LOGO, Notes, School, answer_with_passkey, sign_in_at_directory,
 };
 use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
@@ -62,7 +62,8 @@ pub async fn ken_signs_in_at_his_directory(
     school: &School,
 ) {
     issuer.answer_with(json!({ "oid": "ken", "name": "Renamed" }), Signature::Genuine);
-    let ken = sign_in_at_directory(platform, issuer, &school.directory).await.expect("an answer");
+    let ken =
+        sign_in_at_directory(platform, issuer, &school.directory, KEN).await.expect("an answer");
     assert!(ken.tokens.is_some(), "{ken:?}");
     let user = ken.user.expect("a user");
     assert_eq!(user.id, school.ken);

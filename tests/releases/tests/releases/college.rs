@@ -1,0 +1,78 @@
+//! Days, join links, default applications, the device grant and open conflicts still work after an upgrade.
+
+use std::collections::BTreeSet;
+
+use releases::data::{College, college::INES};
+use serde_json::json;
+use stories::{Client, PASSWORD, Platform};
+
+/// The release has stored the days for UTC-8, but Vancouver now has UTC-7 all year.
+pub async fn first_and_last_days_keep_their_day(owner: &Client, college: &College) {
+    let College { faculty, hana, dated_invitation, .. } = college;
+    let member = owner.get(&format!("/api/organisations/{faculty}/members/{hana}")).await;
+    assert_eq!(member.expect(200)["expires_at"], "2040-01-16T06:59:59.000Z");
+    let path = format!("/api/organisation-invitations/{dated_invitation}?view=full");
+    let invitation = owner.get(&path).await.expect(200);
+    assert_eq!(invitation["membership_valid_from"], "2039-12-01T07:00:00.000Z");
+    assert_eq!(invitation["membership_expires_at"], "2040-01-16T06:59:59.000Z");
+}
+
+pub async fn the_join_link_and_its_invitation_work(
+    platform: &Platform,
+    owner: &Client,
+    college: &College,
+) {
+    let visitor = platform.anonymous();
+    let enrolled = visitor.submit_form(&visitor.url(&college.invitation_link), "Ines").await;
+    assert!(enrolled.status < 400, "{}", enrolled.page);
+    let me = visitor.sign_in(INES, PASSWORD).await.get("/api/me").await.expect(200);
+    let ines = me["id"].as_str().expect("an identifier");
+    owner.get(&format!("/api/organisations/{}/members/{ines}", college.id)).await.expect(200);
+
+    let form = [("email", "ivo@students.example")];
+    let (status, page) = visitor.submit(&visitor.url(&college.join_link), &form).await;
+    assert_eq!(status, 200, "{page}");
+    platform.link_mailed_to("ivo@students.example").await;
+}
+
+pub async fn the_default_application_is_offered(owner: &Client, college: &College) {
+    let invitation = owner.invite(&college.faculty, "kai@example.com", "user").await;
+    let path = format!("/api/organisation-invitations/{invitation}?view=full");
+    assert_eq!(owner.get(&path).await.expect(200)["application_id"], college.library);
+}
+
+pub async fn the_device_stays_signed_in(platform: &Platform, college: &College) {
+    let visitor = platform.anonymous();
+    let refresh = [
+        ("grant_type", "refresh_token"),
+        ("client_id", &college.library),
+        ("refresh_token", &college.refresh_token),
+    ];
+    let (status, tokens) = visitor.submit(&visitor.url("/oauth2/token"), &refresh).await;
+    assert_eq!(status, 200, "{tokens}");
+}
+
+/// Some kinds allow no decision: they end when the provider or an administrator removes their cause.
+pub async fn each_conflict_can_be_decided(owner: &Client, college: &College) {
+    let path = format!("/api/directories/{}/conflicts", college.directory);
+    let listed = owner.get(&path).await.expect(200);
+    let conflicts = listed["conflicts"].as_array().expect("conflicts").iter();
+    let kinds = BTreeSet::from_iter(conflicts.map(|conflict| conflict["kind"].as_str()));
+    assert_eq!(kinds.len(), 9, "{kinds:?}");
+    let mut decided = 0;
+    loop {
+        let listed = owner.get(&path).await.expect(200);
+        let mut conflicts = listed["conflicts"].as_array().expect("conflicts").iter();
+        let next = conflicts.find_map(|conflict| match conflict {
+            _ if conflict["can_be_different"] == true => Some((conflict, "different_person")),
+            _ if conflict["can_be_same"] == true => Some((conflict, "same_person")),
+            _ => None,
+        });
+        let Some((conflict, decision)) = next else { break };
+        let id = conflict["id"].as_str().expect("an identifier");
+        let resolve = format!("/api/directory-conflicts/{id}/resolve");
+        owner.post(&resolve, &json!({ "decision": decision })).await.expect(204);
+        decided += 1;
+    }
+    assert!(decided >= 6, "only {decided} conflicts could be decided");
+}
