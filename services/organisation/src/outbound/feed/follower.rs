@@ -187,9 +187,9 @@ async fn limit_guesses(service: &Organisations, call: &Call, cursor: Cursor) -> 
     let counters = service.cache.counters();
     let key = EXPIRED_PLAIN_CURSORS.key(call.subject);
     // The counter is read after the query, so that the wrong guesses among simultaneous calls count too.
-    if exists(service.database.read(), cursor).await?
-        && counters.value(&key).await < EXPIRED_PLAIN_CURSORS.maximum
-    {
+    let is_known = exists(service.database.read(), cursor).await?;
+    let may_try = counters.value(&key).await < EXPIRED_PLAIN_CURSORS.maximum;
+    if is_known && may_try {
         return Ok(());
     }
     counters.count(&key, EXPIRED_PLAIN_CURSORS.window).await;
