@@ -88,16 +88,18 @@ pub(crate) fn timer(identity: Identity) -> Timer {
 async fn measure(identity: &Identity) -> Result<(), Error> {
     let now = identity.clock.now();
     let last = *identity.refusal_time.measurement.read().await;
-    let mut next = Measurement { count: imported_hashes(&identity.database).await?, ..last };
-    if next.count > last.count || next.count == 0 || now - last.at >= kernel::Duration::hours(1) {
-        next = Measurement { slowest: Duration::ZERO, at: now, ..next };
-        for hash in slowest_of_each_function(identity.database.read()).await? {
-            let check =
-                identity.hashing.verify_timed(ClientNetwork::PLATFORM, PROBE.into(), Some(hash));
-            next.slowest = next.slowest.max(check.await?.1);
-        }
+    let count = imported_hashes(&identity.database).await?;
+    if count <= last.count && count > 0 && now - last.at < kernel::Duration::hours(1) {
+        identity.refusal_time.measurement.write().await.count = count;
+        return Ok(());
     }
-    *identity.refusal_time.measurement.write().await = next;
+    let mut slowest = Duration::ZERO;
+    for hash in slowest_of_each_function(identity.database.read()).await? {
+        let check =
+            identity.hashing.verify_timed(ClientNetwork::PLATFORM, PROBE.into(), Some(hash));
+        slowest = slowest.max(check.await?.1);
+    }
+    *identity.refusal_time.measurement.write().await = Measurement { slowest, at: now, count };
     Ok(())
 }
 
