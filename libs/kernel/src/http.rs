@@ -25,7 +25,7 @@ pub fn is_on_device(redirect_url: &str) -> bool {
     let url = Url::parse(redirect_url).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
     match url.as_ref().and_then(Url::host) {
         // Browsers resolve all names below `localhost` to loopback (RFC 6761, 6.3).
-        Some(Host::Domain(name)) => name.rsplit('.').next() == Some("localhost"),
+        Some(Host::Domain(name)) => name.split_terminator('.').next_back() == Some("localhost"),
         Some(ip) => is_loopback(&ip),
         None => true,
     }

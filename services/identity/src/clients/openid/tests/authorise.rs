@@ -196,7 +196,7 @@ async fn a_public_client_on_the_device_needs_consent_each_time(test_infra: TestI
         "http://[::1]/back",
         "http://localhost/back",
         "https://LOCALHOST/back",
-        "https://app.localhost/back",
+        "https://app.localhost./back",
         "https://127.0.0.2/back",
     ];
     let on_the_web = [URL, "https://localhost.example/back"];
