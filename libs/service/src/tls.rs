@@ -85,6 +85,7 @@ mod tests {
         eventually,
     };
     use tokio::net::{TcpListener, TcpStream};
+    use tokio_rustls::{TlsConnector, rustls::NamedGroup};
     use tonic::{Status, transport::Server};
     use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
     use usher_client::tls::client_endpoint;
@@ -124,6 +125,19 @@ mod tests {
         call(&format!("http://127.0.0.1:{port}"), &files).await.unwrap_err();
         let open = serve(TlsFiles { authorities: None, ..files }).await;
         call(&format!("https://127.0.0.1:{open}"), &anonymous).await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn the_key_exchange_is_post_quantum() {
+        let folder = tempfile::tempdir().unwrap();
+        let files = TlsFiles::from(FIRST.write(folder.path()));
+        let authority = std::fs::read(files.authorities.as_ref().unwrap()).unwrap();
+        let client = TlsConnector::from(client_trusting(roots(&authority).unwrap()));
+        let port = serve(TlsFiles { authorities: None, ..files }).await;
+        let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.unwrap();
+        let stream = client.connect("127.0.0.1".try_into().unwrap(), socket).await.unwrap();
+        let group = stream.get_ref().1.negotiated_key_exchange_group().unwrap();
+        assert_eq!(group.name(), NamedGroup::X25519MLKEM768);
     }
 
     #[tokio::test]

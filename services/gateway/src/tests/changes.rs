@@ -580,7 +580,7 @@ async fn masks_and_durations_are_sent_as_they_were_released() {
 }
 
 #[tokio::test]
-async fn a_join_link_is_revoked_with_its_invitations_unless_the_caller_keeps_them() {
+async fn a_join_link_is_revoked_with_its_invitations_by_default() {
     let double = Double::start().await;
     let sent = || double.last_request::<RevokeJoinLinkRequest>().revoke_invitations;
     for (body, expected) in [("{}", true), (r#"{"revoke_invitations":false}"#, false)] {

@@ -7,7 +7,10 @@ use api::organisation::v1::{
 use kernel::Sealed;
 
 use super::*;
-use crate::entity::directory;
+use crate::{
+    entity::directory, error::Error, invitations::answers::invitee_only::require_mailbox,
+    members::memberships::accounts,
+};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -88,6 +91,13 @@ async fn an_account_that_cannot_be_read_accepts_nothing(test_infra: TestInfra) {
     fixture.fail_reading(outsider.id);
     accept(&outsider, &id).await.unwrap_err();
     fixture.fail_reading(Uuid::nil());
+
+    // An answer that does not clear the address counts as a doubt.
+    let row = invitation::Entity::find_by_id(id.parse::<Uuid>().unwrap());
+    let row = row.one(fixture.service.database.read()).await.unwrap().unwrap();
+    let silent = accounts::Account { email: HOME.to_owned(), ..Default::default() };
+    let refusal = require_mailbox(&fixture.service, &row, "", Some(&silent));
+    assert!(matches!(refusal, Err(Error::LinkRequired)));
     accept(&outsider, &id).await.unwrap();
 }
 
