@@ -72,6 +72,8 @@ impl Action {
                 continue;
             }
             field.value = Some(match (field.kind.as_str(), field.name.as_str()) {
+                // A role that is in use can be deleted only with another one in its place.
+                ("select", "replacement") => field.choice.clone().unwrap_or_default(),
                 ("hidden" | "select" | "radio" | "checkbox", _) => continue,
                 ("password", _) => password.to_owned(),
                 ("date", "until") => "2041-01-01".to_owned(),

@@ -54,7 +54,7 @@ pub struct Field {
     pub kind: String,
     /// What a browser would send. `None` for a box that is not ticked.
     pub value: Option<String>,
-    /// What a radio button sends once it is chosen.
+    /// What a radio button sends once it is chosen, or the first option of a select that is not empty.
     pub choice: Option<String>,
     pub is_required: bool,
     pub is_email: bool,
@@ -211,7 +211,11 @@ impl Reader {
     /// A list without a chosen option sends its first one.
     fn option(&mut self, value: String, is_selected: bool) {
         let field = self.form.as_mut().and_then(|form| form.fields.last_mut());
-        if let Some(field) = field.filter(|_| is_selected || !self.is_chosen) {
+        let Some(field) = field else { return };
+        if !value.is_empty() {
+            field.choice.get_or_insert_with(|| value.clone());
+        }
+        if is_selected || !self.is_chosen {
             field.value = Some(value);
             self.is_chosen = true;
         }
