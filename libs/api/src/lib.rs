@@ -154,13 +154,14 @@ impl identity::v1::User {
 
 impl identity::v1::Directory {
     /// The fields that `UpdateDirectory` can always change.
-    pub const CHANGEABLE: [&str; 15] = [
+    pub const CHANGEABLE: [&str; 16] = [
         "display_name",
         "client_id",
         "client_secret",
         "client_secret_expires_on",
         "domains",
         "trusts_mfa",
+        "requires_equal_ids",
         "scope",
         "form_post",
         "ldap_url",

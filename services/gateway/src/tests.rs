@@ -12,6 +12,7 @@ mod device;
 mod directories;
 mod double;
 mod help;
+mod holder_proof;
 mod imports;
 mod invitations;
 mod invite;
@@ -45,6 +46,7 @@ mod suspension;
 mod typing;
 mod unsubscribe;
 mod unverified;
+mod vouching;
 
 use axum::{
     Router,

@@ -1,6 +1,5 @@
-//! Rules for account matching, MFA steps, names, passwords, scopes, etags and redirect URLs, without I/O.
+//! Rules for identifiers, MFA steps, names, passwords, scopes, etags and redirect URLs, without I/O.
 
-pub(crate) mod account_matching;
 pub(crate) mod client_scope;
 pub(crate) mod etag;
 pub(crate) mod exact_redirect_urls;

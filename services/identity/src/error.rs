@@ -173,7 +173,7 @@ pub(crate) enum Error {
     DirectoryUnavailable,
     #[error("the LDAP search has failed; the platform owner must {hint}")]
     LdapSearchFailed { cause: &'static str, hint: &'static str },
-    #[error("this person signs in with SSO, and has no password here")]
+    #[error("this person must sign in with SSO")]
     DirectoryRequired,
     /// The account has signed in only with SSO, and is no longer linked.
     #[error(
@@ -181,11 +181,7 @@ pub(crate) enum Error {
          password"
     )]
     NoOwnWayIn,
-    /// An organisation of the person requires SSO, and their new address is outside their directory's domains.
-    #[error(
-        "your organisation requires SSO; choose an address at a domain of your identity \
-         provider, or ask your administrator"
-    )]
+    #[error("your address is at a work domain, so only your employer can change it")]
     DirectoryAddressRequired,
     #[error("the directory is a draft; activate it first")]
     DirectoryIsDraft,
@@ -198,6 +194,8 @@ pub(crate) enum Error {
     ConflictNotFound,
     #[error("this decision would not resolve the conflict; see can_be_same and can_be_different")]
     ConflictNotResolved,
+    #[error("somebody else may read this mailbox; resolve the account's conflict first")]
+    ConflictOpen,
     #[error("you cannot search a directory at this organisation; use whole addresses")]
     DirectorySearchOff,
     #[error("sign in again with a browser, and repeat this within five minutes")]

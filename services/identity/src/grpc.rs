@@ -81,6 +81,10 @@ service::rpcs! {
         activate_directory => directories::activate::activate;
         list_directory_conflicts => directory_conflicts::list::list;
         resolve_directory_conflict => directory_conflicts::resolve::resolve;
+        list_work_domains => directories::list_work_domains::list_work_domains;
+        release_work_domain => directories::release_work_domain::release_work_domain;
+        list_vouchable_accounts => directory_conflicts::list_vouchable::list_vouchable;
+        vouch_for_accounts => directory_conflicts::vouch::vouch;
         delete_directory => directories::delete::delete;
         check_directory => directories::check::check;
         remove_directory_identity => directories::remove_identity::remove_identity;
@@ -101,7 +105,7 @@ service::rpcs! {
         #[public] send_factor_code => sign_in::send_code::send_code;
         #[public] prepare_passkey => sign_in::prepare_passkey::prepare_passkey(Device::of(device));
         #[public] answer_factor_challenge => sign_in::answer_challenge::answer_challenge(Device::of(device));
-        #[public] complete_factor_challenge => sign_in::complete_challenge::complete_challenge(Device::of(device));
+        #[public] complete_factor_challenge => directories::complete_challenge::complete_challenge(Device::of(device));
         #[public] cancel_factor_reset => factors::cancel_reset::cancel_reset(optional_caller());
     }
 

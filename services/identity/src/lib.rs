@@ -32,10 +32,12 @@ mod foundation {
     pub(crate) mod events;
     // Stores addresses, and keeps them unique.
     pub(crate) mod email_addresses;
-    // The accounts that may be those of a directory's person.
-    pub(crate) mod candidates;
+    // Events about directories.
+    pub(crate) mod directory_changes;
     // Emailed links and one-time codes.
     pub(crate) mod links;
+    // Account matching: what binds an account to a person of a directory.
+    pub(crate) mod bindings;
     // Refused secrets, sign-outs and reset requests, for a SIEM.
     pub(crate) mod security_log;
 }
@@ -86,14 +88,14 @@ mod clients {
 
 // People who come from a directory.
 mod sso_and_scim {
+    // The users and groups that directories send with SCIM.
+    pub(crate) mod scim_provisioning;
     // SSO and the LDAP search.
     pub(crate) mod directories;
     // Google, Microsoft and other providers of people's own accounts.
     pub(crate) mod social_providers;
     // Sign-in through a social provider.
     pub(crate) mod linked_identities;
-    // The users and groups that directories send with SCIM.
-    pub(crate) mod scim_provisioning;
     // People whose account is in doubt, and the decisions about them.
     pub(crate) mod directory_conflicts;
 }

@@ -20,6 +20,11 @@ pub const TABLES: Tables = Tables {
             sqlite: include_str!("migration/format_6_sqlite.sql"),
             ..Step::new(6, include_str!("migration/format_6.sql"))
         },
+        Step {
+            postgres: include_str!("migration/format_7_postgres.sql"),
+            sqlite: include_str!("migration/format_7_sqlite.sql"),
+            ..Step::new(7, include_str!("migration/format_7.sql"))
+        },
     ],
     format_0: Some(Format0 { migrations: 4, fill: from_format_0::fill }),
     ..Tables::new("identity", include_str!("migration/tables.sql"))

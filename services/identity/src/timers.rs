@@ -45,8 +45,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         passwords::refusal_time::timer(identity.clone()),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
         scim_provisioning::fill_name_parts::timer(identity.clone()),
-        scim_provisioning::scan_identifiers::timer(identity.database.clone()),
-        scim_provisioning::find_twins::timer(identity.clone()),
+        scim_provisioning::waiting_users::timer(identity.clone()),
         prune("identity.conflicts-prune", |it, now| {
             Box::pin(entity::directory_conflict::prune(it, now))
         }),

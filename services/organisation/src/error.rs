@@ -163,7 +163,7 @@ pub(crate) enum Error {
     InviteeRequired,
     #[error(
         "this invitation went to an address that may no longer be yours; use the link in its \
-         email, or ask for a new invitation"
+         email, or sign in with SSO again"
     )]
     LinkRequired,
     #[error(

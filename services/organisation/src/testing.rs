@@ -80,6 +80,7 @@ impl TestService {
             clock: test_infra.infra.clock.clone(),
             signer: test_infra.infra.signer(),
             users: Arc::default(),
+            work_addresses: Default::default(),
             proposed_names: Arc::default(),
             reserved_client_ids: Arc::default(),
             services: Arc::default(),

@@ -15,7 +15,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("", &["domain", "error", "entity", "migration", "state"]),
         ("foundation", &[
             "keys", "device", "rate_limits", "permissions", "appearance", "idempotency", "events", "email_addresses",
-            "candidates", "links", "security_log",
+            "directory_changes", "links", "bindings", "security_log",
         ]),
         ("authentication", &[
             "sessions", "sign_in_history", "passwords", "authenticators", "sign_in", "factors", "device_logins",
@@ -23,7 +23,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("accounts", &["users", "email_changes", "password_resets", "verifications", "owner"]),
         ("clients", &["service_accounts", "api_credentials", "openid", "sign_up"]),
         ("sso_and_scim", &[
-            "directories", "social_providers", "linked_identities", "scim_provisioning", "directory_conflicts",
+            "scim_provisioning", "directories", "social_providers", "linked_identities", "directory_conflicts",
         ]),
         ("data_care", &["resource_keys", "copies", "purge", "replay", "user_transfer", "sealed_sample", "after_restore"]),
         ("", &["consumers", "timers", "grpc"]),

@@ -22,7 +22,7 @@ pub use platform::{
 };
 pub use process::{Process, binary, faketime_library};
 pub use prometheus::{Prometheus, panel_queries};
-pub use provisioning::{Provisioning, add_directory};
+pub use provisioning::{Provisioning, add_directory, vouch_for};
 pub use scim_client::ScimClient;
 
 /// Runs each test twice: with all services in one process on SQLite, and the same on PostgreSQL.

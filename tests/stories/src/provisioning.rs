@@ -1,5 +1,9 @@
 use api::{
-    identity::v1::{RotateScimTokenRequest, scim_service_client::ScimServiceClient},
+    identity::v1::{
+        DirectoryConflict, ListDirectoryConflictsRequest, ListVouchableAccountsRequest,
+        RotateScimTokenRequest, Vouch, VouchForAccountsRequest,
+        directory_service_client::DirectoryServiceClient, scim_service_client::ScimServiceClient,
+    },
     organisation::v1::{
         CreateGroupMappingRequest, GetDirectoryNoticesRequest, GetDirectoryNoticesResponse,
         GetMembershipRequest, GroupMapping, Membership,
@@ -54,6 +58,29 @@ async fn add_directory_for(platform: &Platform, domain: &str) -> (Issuer, String
     (issuer, id)
 }
 
+/// Lets the platform owner vouch for an account, as it is listed among the first hundred of a directory.
+pub async fn vouch_for(platform: &Platform, directory: &str, account: &str) {
+    vouch_as(&platform.owner().await, platform.identity(), directory, account).await;
+}
+
+async fn vouch_as(owner: &Client, identity: Channel, directory: &str, account: &str) {
+    let mut client = DirectoryServiceClient::new(identity);
+    let request = ListVouchableAccountsRequest {
+        directory_id: directory.to_owned(),
+        page_size: 100,
+        show_bound: true,
+        ..Default::default()
+    };
+    let listed = client.list_vouchable_accounts(with_token(owner.token(), request)).await;
+    let mut rows = listed.expect("the accounts").into_inner().accounts.into_iter();
+    let row = rows.find(|row| row.account.as_ref().is_some_and(|user| user.id == account));
+    let vouch = Vouch { user_id: account.to_owned(), etag: row.expect("a listed account").etag };
+    let request =
+        VouchForAccountsRequest { directory_id: directory.to_owned(), vouches: vec![vouch] };
+    let answer = client.vouch_for_accounts(with_token(owner.token(), request)).await;
+    assert_eq!(answer.expect("a vouch").into_inner().skipped_user_ids, [""; 0]);
+}
+
 /// The directory of [`add_directory`] with a SCIM token, and the platform owner who maps its groups.
 pub struct Provisioning {
     /// The id of the directory.
@@ -61,6 +88,7 @@ pub struct Provisioning {
     pub issuer: Issuer,
     pub scim: ScimClient,
     pub owner: Client,
+    identity: Channel,
     organisation: Channel,
 }
 
@@ -80,7 +108,29 @@ impl Provisioning {
         let token = token.expect("a token").into_inner();
         assert_eq!(token.url, owner.url("/scim/v2"));
         let scim = ScimClient::new(&token.url, &token.secret);
-        Self { directory, issuer, scim, owner, organisation: platform.organisation() }
+        let identity = platform.identity();
+        Self { directory, issuer, scim, owner, identity, organisation: platform.organisation() }
+    }
+
+    /// Vouches for an account. That binds the SCIM user who waits for it, and lets one SSO sign-in open it.
+    pub async fn vouch_for(&self, account: &str) {
+        vouch_as(&self.owner, self.identity.clone(), &self.directory, account).await;
+    }
+
+    /// Returns the present `id` of a SCIM user. Once the user is bound, that is their account's.
+    pub async fn account_of(&self, user: &str) -> String {
+        let user = self.scim.get(&format!("/Users/{user}")).await.expect(200);
+        user["id"].as_str().expect("an id").to_owned()
+    }
+
+    /// Returns the first hundred open conflicts.
+    pub async fn conflicts(&self) -> Vec<DirectoryConflict> {
+        let directory_id = self.directory.clone();
+        let request =
+            ListDirectoryConflictsRequest { directory_id, page_size: 100, ..Default::default() };
+        let mut client = DirectoryServiceClient::new(self.identity.clone());
+        let listed = client.list_directory_conflicts(with_token(self.owner.token(), request)).await;
+        listed.expect("the conflicts").into_inner().conflicts
     }
 
     /// Returns a client for mappings, without a token.

@@ -9,7 +9,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use source::Source::{self, Keycloak, NodeModules, Npm, OnPath, PyPi};
+use source::Source::{self, Keycloak, LastRelease, NodeModules, Npm, OnPath, PyPi};
 
 use crate::{
     programs::{
@@ -110,6 +110,8 @@ const TOOLS: &[Tool] = &[
     Tool::new("git", Scope::Clients, &[Program::new("git").debian("git")]),
     Tool::new("Keycloak", Scope::Directories, &[JDK, MAVEN])
         .with(&[("USHER_TEST_KEYCLOAK", Keycloak("26.7.3"))]),
+    Tool::new("the last release", Scope::Release, &[])
+        .with(&[("USHER_TEST_LAST_RELEASE", LastRelease)]),
     Tool::new("OpenSSL", Scope::NoTests, &[OPENSSL]),
     Tool::new("Patroni", Scope::NoTests, &[PATRONI]),
     Tool::new("h2load", Scope::NoTests, &[H2LOAD]),
@@ -138,6 +140,8 @@ pub(crate) enum Scope {
     Clients,
     /// The tests of `cargo xtask directories`, whose tools are large.
     Directories,
+    /// The tests that run the last release's program, which takes long to build.
+    Release,
     /// Only `cargo xtask bench` or `cargo xtask faults` uses the tool.
     NoTests,
 }

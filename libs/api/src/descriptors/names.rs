@@ -65,6 +65,7 @@ pub fn of_message(message: &MessageDescriptor) -> &str {
         "RotateCallbackSecretResponse" => "CallbackSecret",
         "RotateClientSecretResponse" => "ClientSecret",
         "CountOrphanedInvitationsResponse" => "OrphanedInvitations",
+        "VouchForAccountsResponse" => "VouchResult",
         "TakeOverInvitationsResponse" => "TakeOverResult",
         "SendVerificationCodeResponse" => "VerificationCode",
         "Template" => "MailTemplate",
@@ -193,6 +194,7 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
         "SocialProvider" => &["preset"],
         "Template" => &["organisation_id", "application_id"],
         "User" => &["email_dispute", "directory_id", "provisioned_by_id"],
+        "VouchableAccount" => &["sign_in", "scim_user"],
         _ => &[],
     };
     names.contains(&name)

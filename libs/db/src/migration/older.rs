@@ -22,6 +22,8 @@ use crate::{Connection, Database};
 pub enum Feature {
     /// The change feed's opaque cursors, which 0.6.0 would refuse.
     OpaqueCursors,
+    /// An active SCIM user that waits for a binding. 0.6.0 would give it the account, and lose its groups when it is bound.
+    WaitingUsers,
 }
 
 impl Feature {
@@ -30,7 +32,7 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::OpaqueCursors => Version(0, 7),
+            Self::OpaqueCursors | Self::WaitingUsers => Version(0, 7),
         }
     }
 }

@@ -22,6 +22,7 @@ mod status;
 mod suppressions;
 mod user;
 mod users;
+mod vouching;
 
 use axum::{
     Router,
@@ -57,13 +58,14 @@ pub(crate) fn routes() -> Router<Gateway> {
             "/platform/service-accounts/{id}",
             get_post(service_account::show, service_account::change),
         )
-        .route("/platform/directories", get(directories::list))
+        .route("/platform/directories", get_post(directories::list, directories::release))
         .route("/platform/directories/{id}", get_post(directory::show, directory::change))
         .route("/platform/directories/{id}/conflicts", get(conflicts::list))
         .route(
             "/platform/directories/{id}/conflicts/{conflict_id}",
             get_post(conflict::show, conflict::resolve),
         )
+        .route("/platform/directories/{id}/vouching", get_post(vouching::show, vouching::vouch))
         .route(
             "/platform/directories/{id}/provisioning",
             get_post(provisioning::show, provisioning::change),

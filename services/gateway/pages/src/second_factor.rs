@@ -95,12 +95,27 @@ pub(crate) async fn lead(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let challenge = read(gateway, token).await?;
-    let page = ask(gateway, Question::new(challenge, return_to.clone())).await?;
+    let page = ask(gateway, Question::new(gateway, challenge, return_to.clone()).await).await?;
     // After a redirect, the person can reload the page. But a redirect cannot carry a form or an error.
     Ok(match return_to.kept.is_empty() && page.status().is_success() {
         true => second_factor::redirect(gateway, token, &return_to.next),
         false => second_factor::keep(gateway, token, page),
     })
+}
+
+/// Asks for the holder's proof again, because the sign-in at a social provider has failed for this reason.
+pub(crate) async fn ask_for_proof_again(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    return_to: ReturnTo,
+    why: String,
+) -> Result<Response, Problem> {
+    let mut question = match read(gateway, &visitor.challenge_token).await {
+        Ok(challenge) => Question::new(gateway, challenge, return_to).await,
+        Err(problem) => return over(problem, &return_to),
+    };
+    question.errors.add("methods", why);
+    Ok(question.show())
 }
 
 /// Begins a challenge for the session of a person, and answers with its page.
@@ -144,7 +159,7 @@ async fn show(
     match read(&gateway, &visitor.challenge_token).await {
         Ok(challenge) => {
             let method = query.text("method");
-            Ok(Question { method, ..Question::new(challenge, return_to) }.show())
+            Ok(Question { method, ..Question::new(&gateway, challenge, return_to).await }.show())
         }
         Err(problem) => over(problem, &return_to),
     }

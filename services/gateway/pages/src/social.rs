@@ -42,6 +42,9 @@ use crate::{
     second_factor::{self, ReturnTo},
 };
 
+/// The name of the last pair in the return state of a sign-in that is the holder's proof in a challenge.
+const PROOF: &str = "proof";
+
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/social/{id}/return", get_post(come_back, directory::forward_form))
@@ -66,11 +69,15 @@ pub(crate) async fn lead(
     return_to: &ReturnTo,
 ) -> Result<Response, Problem> {
     let demands = demands_on_directory(&return_to.next);
+    let mut return_to = return_to.clone();
+    if !request.challenge_token.is_empty() {
+        return_to.kept.push((PROOF.to_owned(), String::new()));
+    }
     let request = BeginSocialSignInRequest {
         // Only the gateway may name an IP address.
         device: if request.connect { None } else { visitor.browser() },
         browser_token: visitor.directory_token.clone(),
-        return_state: directory::write(return_to),
+        return_state: directory::write(&return_to),
         locale: language::own_tag(),
         application_id: demands.application_id,
         prompt_login: demands.prompt_login,
@@ -144,7 +151,8 @@ async fn follow(
     earlier: Session,
     result: SocialSignIn,
 ) -> Result<Response, Problem> {
-    let return_to = directory::read(&result.return_state);
+    let mut return_to = directory::read(&result.return_state);
+    let is_proof = return_to.kept.pop_if(|(name, _)| name == PROOF).is_some();
     if result.connected {
         return Ok(Redirect::to(&return_to.next).into_response());
     }
@@ -154,6 +162,14 @@ async fn follow(
         return Ok(directory::go_on(gateway, session, earlier, return_to, is_same_person).await);
     }
     let return_to = return_to.branded(gateway).await;
+    if is_proof && result.failure() != SocialFailure::Unspecified {
+        let message = match result.failure() {
+            SocialFailure::UnknownIdentity => "holder-proof.other-identity",
+            failure => explain(failure).1,
+        };
+        let why = translate_with(message, "provider", &result.provider_display_name);
+        return second_factor::ask_for_proof_again(gateway, visitor, return_to, why).await;
+    }
     if !result.challenge_token.is_empty() {
         return second_factor::lead(gateway, &result.challenge_token, return_to).await;
     }
@@ -171,7 +187,16 @@ async fn follow(
 
 /// Says why a sign-in has failed, and leads back to the page `again`, which offers the other sign-in methods.
 fn failed(result: &SocialSignIn, again: String) -> Response {
-    let (status, message) = match result.failure() {
+    let (status, message) = explain(result.failure());
+    let say = |id: &str| translate_with(id, "provider", &result.provider_display_name);
+    let advice =
+        (result.failure() == SocialFailure::UnknownIdentity).then(|| say("social-unknown.advice"));
+    page(status, Failed { why: say(message), again, advice })
+}
+
+/// Returns the status and the message of a failure.
+fn explain(failure: SocialFailure) -> (StatusCode, &'static str) {
+    match failure {
         // A server error would page the operator for the provider's outage.
         SocialFailure::Unavailable => (StatusCode::CONFLICT, "social-unavailable"),
         SocialFailure::AnswerInvalid | SocialFailure::Unspecified => {
@@ -183,11 +208,7 @@ fn failed(result: &SocialSignIn, again: String) -> Response {
         SocialFailure::AlreadyLinked => (StatusCode::CONFLICT, "social-already-linked"),
         SocialFailure::AccountUnusable => (StatusCode::FORBIDDEN, "social-unusable"),
         SocialFailure::SsoRequired => (StatusCode::FORBIDDEN, "social-sso-required"),
-    };
-    let say = |id: &str| translate_with(id, "provider", &result.provider_display_name);
-    let advice =
-        (result.failure() == SocialFailure::UnknownIdentity).then(|| say("social-unknown.advice"));
-    page(status, Failed { why: say(message), again, advice })
+    }
 }
 
 /// Answers a return whose sign-in or invitation is over. Returns every other problem as it is.
@@ -205,8 +226,8 @@ fn refused(problem: Problem, visitor: &Visitor, earlier: &Session) -> Result<Res
         Reason::AlreadyEnrolled => {
             Ok(notice(StatusCode::GONE, "social-enrolled", Some("/sign-in")))
         }
-        reason => {
-            DeadEnd::of(reason).map(|end| LinkError::from(end).into_response()).ok_or(problem)
+        _ => {
+            DeadEnd::behind(&problem).map(|end| LinkError::from(end).into_response()).ok_or(problem)
         }
     }
 }

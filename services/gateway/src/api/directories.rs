@@ -68,8 +68,34 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<ResolveDirectoryConflictRequest>(&["id"]))
             .required(&["decision"])
             .body_example(json!({"decision": "different_person"}))
-            .refuses(&[ConflictNotFound, ConflictNotResolved, EmailTaken])
+            .refuses(&[ConflictNotFound, ConflictNotResolved])
             .forward::<ResolveDirectoryConflictRequest>(),
+        Operation::get("/api/directories/{id}/vouchable-accounts", 200)
+            .named("listVouchableAccounts", "List the accounts for which the owner can vouch")
+            .query(Field::all::<ListVouchableAccountsRequest>(&["directory_id"]))
+            .answers::<ListVouchableAccountsResponse>()
+            .refuses(&[DirectoryNotFound])
+            .handle(|call: Call| of_directory(call).forward::<ListVouchableAccountsRequest>()),
+        Operation::post("/api/directories/{id}/vouches", 200)
+            .named("vouchForAccounts", "Say that accounts belong to a directory's people")
+            .body(Field::all::<VouchForAccountsRequest>(&["directory_id"]))
+            .required(&["vouches", "user_id", "etag"])
+            .answers::<VouchForAccountsResponse>()
+            .refuses(&[DirectoryNotFound])
+            .handle(|call: Call| of_directory(call).forward::<VouchForAccountsRequest>()),
+        Operation::get("/api/work-domains", 200)
+            .named("listWorkDomains", "List the work domains that no directory has any more")
+            .query(Field::all::<ListWorkDomainsRequest>(&[]))
+            .answers::<ListWorkDomainsResponse>()
+            .refuses(&[PermissionMissing])
+            .forward::<ListWorkDomainsRequest>(),
+        Operation::delete("/api/work-domains/{domain}", 204)
+            .named(
+                "releaseWorkDomain",
+                "Release a work domain, whose mailboxes then reset passwords",
+            )
+            .refuses(&[PermissionMissing, DirectoryDomainTaken])
+            .forward::<ReleaseWorkDomainRequest>(),
         Operation::delete("/api/directories/{id}", 204)
             .named("deleteDirectory", "Delete a directory (SSO or LDAP)")
             .refuses(&[ScopeMissing])

@@ -73,7 +73,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("sendPasswordReset", "Email a password reset link to a user")
             .idempotent()
             .refuses(&[PermissionMissing, UserNotFound, UserNotEnrolled, UserSuspended])
-            .refuses(&[EmailDisputed, DirectoryRequired, TooManyAttempts])
+            .refuses(&[EmailDisputed, DirectoryRequired, ConflictNotResolved, TooManyAttempts])
             .forward::<SendPasswordResetRequest>(),
         Operation::post("/api/users/erase-invitee", 204)
             .named("eraseInvitee", "Erase a person who was only invited")

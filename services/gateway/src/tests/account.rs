@@ -317,11 +317,11 @@ async fn pages_continue_in_the_language_of_a_mail() {
 }
 
 #[tokio::test]
-async fn a_member_who_needs_sso_is_told_to_keep_a_work_address() {
+async fn a_person_is_told_that_the_employer_changes_a_work_address() {
     let double = Double::start().await;
     for (rpc, path, advice) in [
-        ("RequestEmailChange", "/account/address", "another work address"),
-        ("ConfirmEmail", "/confirm-address/email", "eine andere Arbeitsadresse"),
+        ("RequestEmailChange", "/account/address", "cannot change it yourself"),
+        ("ConfirmEmail", "/confirm-address/email", "Arbeitsadresse"),
     ] {
         double.refuse(rpc, refusal(Code::FailedPrecondition, "DIRECTORY_REQUIRED", &[]));
         let form = "new_email=ada%40home.example&email_password=secret";

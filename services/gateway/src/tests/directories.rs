@@ -142,7 +142,7 @@ async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() 
     let twins = DirectoryConflict {
         own_account: account("john"),
         can_be_same: false,
-        ..conflict(Kind::Twins)
+        ..conflict(Kind::Successor)
     };
     double.conflicts_are(vec![twins; 4], "p2");
     double.change_directory(|it| it.has_conflicts = Some(true));
@@ -163,12 +163,12 @@ async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() 
         assert_eq!(page.text.matches("c1?decision=different").count(), count, "{path}");
         page.does_not_say("decision=same");
     }
-    for (kind, step) in [
-        (Kind::Disputed, "decide the dispute first"),
-        (Kind::Duplicate, "Correct the users at the identity provider"),
-    ] {
-        let stuck =
-            DirectoryConflict { can_be_same: false, can_be_different: false, ..conflict(kind) };
+    let disputed = User { email_dispute: Some(EmailDispute::default()), ..Default::default() };
+    let of_owner = User { is_platform_owner: true, ..Default::default() };
+    for (account, step) in
+        [(disputed, "decide the dispute first"), (of_owner, "cannot be handed over")]
+    {
+        let stuck = DirectoryConflict { account: Some(account), ..Default::default() };
         double.conflicts_are(vec![stuck], "");
         let page = open(&double, PAGE).await;
         page.says(step);
@@ -207,7 +207,7 @@ async fn same_person_first_shows_what_passes_and_what_is_removed() {
         suspension_causes: vec![SuspensionCause::Administrator.into()],
         ..it
     });
-    let page = ask(&double, DirectoryConflict { account, ..conflict(Kind::Unverified) }, "same");
+    let page = ask(&double, DirectoryConflict { account, ..conflict(Kind::Successor) }, "same");
     let page = page.await;
     for text in ["Hillside", ">Owner<", "Payroll</bdi>: Payee", "s-17", "number are removed"] {
         page.says(text);
@@ -215,29 +215,33 @@ async fn same_person_first_shows_what_passes_and_what_is_removed() {
     page.says("stays suspended, even if the directory sends the person as active");
     let request = double.last_request::<ListSubjectMembershipsRequest>();
     assert!(request.user_id == "jane" && request.show_applications && request.show_former_subjects);
-    ask(&double, conflict(Kind::Alias), "same").await.does_not_say("number are removed");
+    ask(&double, conflict(Kind::Successor), "same").await.does_not_say("number are removed");
+    for (email, is_renamed) in [("jane@staff.example", false), ("new@staff.example", true)] {
+        let conflict = DirectoryConflict { email: email.to_owned(), ..conflict(Kind::Successor) };
+        let page = ask(&double, conflict, "same").await;
+        assert_eq!(page.text.contains(&format!("address becomes {email}")), is_renamed);
+    }
     assert!(double.calls().iter().all(|it| !it.starts_with("resolve")));
 }
 
 #[tokio::test]
 async fn different_person_says_what_becomes_of_the_account() {
     let double = owner().await;
-    let effects = ["stays as it is", "gets the address new@staff.example", "and is suspended"];
-    for (kind, recorded, expected) in [
-        (Kind::Alias, "", 0),
-        (Kind::FormerAddress, "new@staff.example", 1),
-        (Kind::FormerAddress, "", 2),
-        (Kind::Successor, "", 2),
-    ] {
-        let account =
-            account("jane").map(|jane| User { status: UserStatus::Active.into(), ..jane });
-        let conflict =
-            DirectoryConflict { recorded_email: recorded.to_owned(), account, ..conflict(kind) };
+    let effects = ["stays as it is", "gets new@staff.example as soon as", "and is suspended"];
+    for (is_predecessor, recorded, expected) in
+        [(true, "", 0), (false, "new@staff.example", 1), (false, "", 2)]
+    {
+        let conflict = DirectoryConflict {
+            is_predecessor,
+            recorded_email: recorded.to_owned(),
+            account: account("jane").map(|jane| User { status: UserStatus::Active.into(), ..jane }),
+            ..conflict(Kind::Successor)
+        };
         let page = ask(&double, conflict, "different").await;
         for (number, effect) in effects.iter().enumerate() {
-            assert_eq!(page.text.contains(effect), number == expected, "{kind:?}: {effect}");
+            assert_eq!(page.text.contains(effect), number == expected, "{expected}: {effect}");
         }
-        assert_eq!(page.text.contains("this locks them out"), expected == 2, "{kind:?}");
+        assert_eq!(page.text.contains("this locks them out"), expected == 2, "{expected}");
     }
 }
 
@@ -253,12 +257,15 @@ async fn only_same_person_suspends_the_successor_of_an_inactive_person() {
 }
 
 #[tokio::test]
-async fn a_late_delete_asks_whether_the_person_has_left() {
+async fn a_late_delete_and_a_deactivation_ask_whether_the_person_has_left() {
     let double = owner().await;
-    for (decision, label, effect) in
-        [("same", "Has left", "is deactivated"), ("different", "Still here", "stays as it is")]
-    {
-        let page = ask(&double, conflict(Kind::LateDelete), decision).await;
+    for (kind, decision, label, effect) in [
+        (Kind::Deactivation, "same", "Has left", "stays suspended"),
+        (Kind::Deactivation, "different", "Still here", "no longer suspends the account"),
+        (Kind::LateDelete, "same", "Has left", "is deactivated"),
+        (Kind::LateDelete, "different", "Still here", "stays as it is"),
+    ] {
+        let page = ask(&double, conflict(kind), decision).await;
         page.says(effect);
         page.does_not_say("that the person gets");
         open(&double, PAGE).await.says(label);
@@ -269,32 +276,9 @@ async fn a_late_delete_asks_whether_the_person_has_left() {
 }
 
 #[tokio::test]
-async fn a_decision_about_all_identifiers_first_shows_its_risk() {
-    let double = owner().await;
-    let offering = DirectoryConflict {
-        can_be_separate_identifiers: true,
-        can_be_new_identifiers: true,
-        ..conflict(Kind::Successor)
-    };
-    for (value, decision) in [
-        ("separate", ConflictDecision::SeparateIdentifiers),
-        ("new-ids", ConflictDecision::NewIdentifiers),
-    ] {
-        double.conflicts_are(vec![conflict(Kind::Successor)], "");
-        open(&double, PAGE).await.does_not_say(&format!("?decision={value}"));
-        ask(&double, offering.clone(), value).await.says("Choose this only");
-        open(&double, PAGE).await.says(&format!("?decision={value}"));
-        let form =
-            format!("decision={value}&effects=conflict-{value}.effect+conflict-{value}.risk");
-        submit_signed_in(&double.gateway, CONFLICT, &form).await;
-        assert_eq!(double.last_request::<ResolveDirectoryConflictRequest>().decision(), decision);
-    }
-}
-
-#[tokio::test]
 async fn a_decision_leads_to_the_next_step() {
     let double = owner().await;
-    let same = "decision=same&effects=conflict-same.gets+conflict-same.alias";
+    let same = "decision=same&effects=conflict-same.gets+conflict-same.sso";
     let different = "decision=different&effects=conflict-different.stays+conflict-different.new";
     let decide = async |form: &str| {
         let answer = submit_signed_in(&double.gateway, CONFLICT, form).await;
@@ -303,26 +287,119 @@ async fn a_decision_leads_to_the_next_step() {
     let decision = || double.last_request::<ResolveDirectoryConflictRequest>().decision();
     decide(same).await.says("resolved already");
     // The page has said that the account stays as it is. By now, the decision would suspend it.
-    double.conflicts_are(vec![conflict(Kind::Twins)], "");
+    double.conflicts_are(vec![conflict(Kind::Successor)], "");
     decide(different).await.says("Nothing was changed");
-    double.conflicts_are(vec![DirectoryConflict { is_sso: true, ..conflict(Kind::Alias) }], "");
+    double.conflicts_are(vec![DirectoryConflict { is_sso: true, ..conflict(Kind::Successor) }], "");
     decide(same).await.says("must now sign in again");
     assert_eq!(decision(), ConflictDecision::SamePerson);
-    double.conflicts_are(vec![conflict(Kind::Alias)], "");
-    decide(different).await.says("must now send the user again");
+    let predecessor = DirectoryConflict { is_predecessor: true, ..conflict(Kind::Successor) };
+    double.conflicts_are(vec![predecessor], "");
+    decide(different).await.says("Nothing needs to be done");
     assert_eq!(decision(), ConflictDecision::DifferentPerson);
 
     let listed = call(&double.gateway, "GET", "/api/directories/d1/conflicts", "").await;
-    assert_eq!(listed.json()["conflicts"][0]["kind"], "alias");
+    assert_eq!(listed.json()["conflicts"][0]["kind"], "successor");
     let path = "/api/directory-conflicts/c1/resolve";
     let answer = call(&double.gateway, "POST", path, r#"{"decision":"same_person"}"#).await;
     assert_eq!(answer.status, StatusCode::NO_CONTENT);
     assert_eq!(decision(), ConflictDecision::SamePerson);
+}
 
-    double.refuse("resolve_directory_conflict", refusal(Code::AlreadyExists, "EMAIL_TAKEN", &[]));
-    let taken = submit_signed_in(&double.gateway, CONFLICT, same).await;
-    taken.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    taken.says("Another account has the address");
+#[tokio::test]
+async fn the_service_chooses_whether_ids_must_be_equal_until_the_box_is_changed() {
+    let double = owner().await;
+    let new = format!("{LIST}/new");
+    open(&double, &new).await.does_not_say("requires_equal_ids");
+    submit_signed_in(&double.gateway, &new, "display_name=Entra").await;
+    let draft = double.last_request::<CreateDirectoryDraftRequest>().directory.unwrap();
+    assert_eq!(draft.requires_equal_ids, None);
+    call(&double.gateway, "POST", "/api/directories", r#"{"issuer":"y"}"#).await;
+    let created = double.last_request::<CreateDirectoryRequest>().directory.unwrap();
+    assert_eq!(created.requires_equal_ids, None);
+
+    double.change_directory(|directory| directory.requires_equal_ids = Some(true));
+    let page = open(&double, PAGE).await;
+    page.says("name=\"stored_equal_ids\" value=\"1\"");
+    page.says("name=\"requires_equal_ids\" type=\"checkbox\" value=\"1\" checked");
+    let sent = || {
+        let request = double.last_request::<UpdateDirectoryRequest>();
+        let paths = request.update_mask.unwrap().paths;
+        let is_named = paths.iter().any(|path| path == "requires_equal_ids");
+        is_named.then(|| request.directory.unwrap().requires_equal_ids.unwrap())
+    };
+    for (form, expected) in [
+        ("stored_equal_ids=1&requires_equal_ids=1", None),
+        ("stored_equal_ids=1", Some(false)),
+        ("requires_equal_ids=1", Some(true)),
+        ("display_name=Entra", None),
+    ] {
+        submit_signed_in(&double.gateway, PAGE, form).await;
+        assert_eq!(sent(), expected, "{form}");
+    }
+    call(&double.gateway, "PATCH", "/api/directories/d1", r#"{"requires_equal_ids":false}"#).await;
+    assert_eq!(sent(), Some(false));
+}
+
+#[tokio::test]
+async fn a_work_domain_is_released_after_a_question() {
+    let double = owner().await;
+    let page = open(&double, &format!("{LIST}?domain_token=w1")).await;
+    for text in ["former.example", "First suspend the accounts", "?domain_token=w2"] {
+        page.says(text);
+    }
+    assert_eq!(double.last_request::<ListWorkDomainsRequest>().page_token, "w1");
+    let released = || double.last_request::<ReleaseWorkDomainRequest>().domain;
+    let answer = submit_signed_in(&double.gateway, LIST, "release=former.example").await;
+    assert_eq!(released(), "former.example");
+    open(&double, answer.header("location")).await.says("The domain has been released.");
+
+    let listed = call(&double.gateway, "GET", "/api/work-domains", "").await;
+    assert_eq!(listed.json()["work_domains"][0]["domain"], "former.example");
+    let answer = call(&double.gateway, "DELETE", "/api/work-domains/other.example", "").await;
+    assert_eq!(answer.status, StatusCode::NO_CONTENT);
+    assert_eq!(released(), "other.example");
+
+    let taken = refusal(Code::AlreadyExists, "DIRECTORY_DOMAIN_TAKEN", &[]);
+    double.refuse("release_work_domain", taken);
+    let page = submit_signed_in(&double.gateway, LIST, "release=former.example").await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("so it was not released");
+    double.refuse("list_work_domains", tonic::Status::unimplemented(""));
+    open(&double, LIST).await.does_not_say("Work domains");
+}
+
+#[tokio::test]
+async fn a_password_that_is_not_enough_leads_on_to_sso() {
+    let double = Double::start().await;
+    double.invitee_is(UserStatus::Active);
+    double.directory_is_found("Entra");
+    double.refuse("CreateSession", refusal(Code::FailedPrecondition, "DIRECTORY_REQUIRED", &[]));
+    for (path, way_on) in [
+        ("/sign-in", "name=\"way\" value=\"directory\""),
+        ("/invitations/t1/accept", "action=\"/invitations/t1/directory\""),
+    ] {
+        let form = "step=password&email=ada@example.com&password=secret";
+        let page = submit(&double.gateway, path, form).await;
+        page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+        page.says("alone is not enough for this account");
+        page.says(way_on);
+    }
+}
+
+#[tokio::test]
+async fn an_invitee_whom_a_deactivation_holds_is_told_to_ask_for_help() {
+    let double = Double::start().await;
+    let held = refusal(Code::Unauthenticated, "CREDENTIALS_INVALID", &[("account", "suspended")]);
+    double.refuse("EnrolUser", held.clone());
+    double.refuse("finish_social_sign_in", held);
+    let form = "display_name=Ada&password=a+quiet+morning+walk&password_again=a+quiet+morning+walk";
+    for page in [
+        submit(&double.gateway, "/invitations/t1/enrol", form).await,
+        browse(&double.gateway, "/social/p1/return?state=s&code=c").await,
+    ] {
+        page.is_page(StatusCode::FORBIDDEN);
+        page.says("This account cannot be used");
+    }
 }
 
 #[tokio::test]

@@ -156,6 +156,7 @@ struct State {
     member: Option<organisation::Membership>,
     directory: identity::Directory,
     conflicts: identity::ListDirectoryConflictsResponse,
+    vouchable: identity::ListVouchableAccountsResponse,
     /// True if a move disables the group mapping, and ends the membership of a service account.
     has_left_root: bool,
 }
@@ -165,6 +166,7 @@ struct State {
 pub(super) struct Person {
     /// The account. Without one, it is that of the signed-in person.
     pub user: Option<User>,
+    pub has_work_address: bool,
     pub sign_in: identity::SignInStatus,
     pub diagnoses: Vec<organisation::Diagnosis>,
     pub factors: identity::ListFactorsResponse,
@@ -343,11 +345,23 @@ impl Double {
         change(&mut self.world.0.lock().unwrap().directory);
     }
 
+    /// Gives every address a directory with this name.
+    pub fn directory_is_found(&self, name: &str) {
+        let options = &mut self.world.0.lock().unwrap().sign_in_options;
+        options.display_name = name.to_owned();
+        options.has_directories = true;
+    }
+
     pub fn conflicts_are(&self, conflicts: Vec<identity::DirectoryConflict>, next: &str) {
         self.world.0.lock().unwrap().conflicts = identity::ListDirectoryConflictsResponse {
             conflicts,
             next_page_token: next.to_owned(),
         };
+    }
+
+    pub fn vouchable_are(&self, accounts: Vec<identity::VouchableAccount>, next: &str) {
+        self.world.0.lock().unwrap().vouchable =
+            identity::ListVouchableAccountsResponse { accounts, next_page_token: next.to_owned() };
     }
 
     pub fn leave_root(&self) {

@@ -358,6 +358,7 @@ async fn every_change_documents_its_request_headers() {
             "/api/me",
             "/api/directories",
             "/api/directory-conflicts",
+            "/api/work-domains",
             "/api/social-providers",
             "/api/group-mapping",
             // A secret is shown once and never stored, so no answer can be replayed.

@@ -192,6 +192,29 @@ async fn the_help_desk_gets_no_button_that_changes_an_account() {
 }
 
 #[tokio::test]
+async fn only_a_manager_sends_a_reset_to_a_work_address() {
+    let desk = help_desk().await;
+    desk.change_person(|person| person.has_work_address = true);
+    reasons_are(&desk, &[DiagnosisReason::LockedByPasswords]);
+    let page = account(&desk).await;
+    page.does_not_say("value=\"send-reset\"");
+    page.says("Only staff who manage accounts");
+
+    let double = manager().await;
+    double.change_person(|person| person.has_work_address = true);
+    let page = account(&double).await;
+    page.says("value=\"send-reset\"");
+    page.says("make sure that the mailbox is still this person’s");
+    for (reason, sentence) in [
+        ("CONFLICT_NOT_RESOLVED", "must resolve it first"),
+        ("DIRECTORY_REQUIRED", "must sign in with their work account"),
+    ] {
+        double.refuse("SendPasswordReset", refusal(Code::FailedPrecondition, reason, &[]));
+        submit_signed_in(&double.gateway, ACCOUNT, "action=send-reset").await.says(sentence);
+    }
+}
+
+#[tokio::test]
 async fn a_missing_factor_and_a_removed_domain_are_diagnosed() {
     let double = help_desk().await;
     reasons_are(&double, &[DiagnosisReason::MfaNotSetUp, DiagnosisReason::DomainRemoved]);

@@ -45,6 +45,7 @@ async fn the_owner_sees_the_state_of_provisioning_and_undoes_a_change() {
     for text in [
         "value=\"https://usher.example.com/scim/v2\"",
         "<dd>70</dd>",
+        "Waiting users</dt><dd>12</dd>",
         "never used",
         "mappings/m1\">Teachers</a>",
         "The userName is taken.",

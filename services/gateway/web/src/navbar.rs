@@ -247,6 +247,7 @@ fn confirmation(parameter: &str) -> Option<&'static str> {
         "account-deleted" => "account-saved.account-deleted",
         "application-removed" => "account-saved.application-removed",
         "directory-deleted" => "account-saved.directory-deleted",
+        "domain-released" => "account-saved.domain-released",
         "social-provider-deleted" => "social-delete.done",
         "email-resent" => "account-saved.email-resent",
         "mapping-deleted" => "account-saved.mapping-deleted",

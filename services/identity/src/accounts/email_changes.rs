@@ -3,7 +3,6 @@
 pub(crate) mod cancel;
 pub(crate) mod confirm;
 pub(crate) mod decide_dispute;
-mod directory_reach;
 pub(crate) mod disputes;
 pub(crate) mod end_due_disputes;
 pub(crate) mod list;
@@ -14,3 +13,4 @@ pub(crate) mod resend;
 #[cfg(test)]
 mod tests;
 pub(crate) mod undo;
+mod work_addresses;

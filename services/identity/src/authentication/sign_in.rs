@@ -10,10 +10,11 @@ pub(crate) mod begin_challenge;
 pub(crate) mod begin_link_challenge;
 mod challenge;
 pub(crate) mod check_recent;
-pub(crate) mod complete_challenge;
+pub(crate) mod completion;
 pub(crate) mod create_session;
 pub(crate) mod get_challenge;
 mod grounds;
+pub(crate) mod holder_proof;
 pub(crate) mod invitee;
 pub(crate) mod metrics;
 mod mfa_check;
@@ -32,6 +33,7 @@ pub(crate) mod reset_link;
 pub(crate) mod send_code;
 pub(crate) mod social_linking;
 pub(crate) mod sso_linking;
+pub(crate) mod sso_required;
 #[cfg(test)]
 mod tests;
 mod unverified_addresses;
@@ -39,7 +41,7 @@ mod view;
 
 pub(crate) use self::{
     challenge::Challenge,
-    grounds::EnrolmentLink,
+    grounds::{EnrolmentLink, require_not_held},
     mfa_check::{Authenticated, Proof, UpstreamSession, authenticate, authenticate_device},
     policy::{PHONE_REQUIRED, Policy},
     progress::ChallengeProgress,

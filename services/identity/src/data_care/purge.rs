@@ -17,8 +17,7 @@ use crate::{
     clients::service_accounts,
     entity::{client_session, directory, service_account, sign_in, ticket, used_application, user},
     error::Error,
-    foundation::permissions::require_organisation_service,
-    sso_and_scim::directories,
+    foundation::{directory_changes, permissions::require_organisation_service},
 };
 
 /// The most service accounts, directories or users that one call changes.
@@ -131,7 +130,8 @@ async fn end_directory_searches(
         let mut kept = Vec::from_iter(row.search_organisations.split(' ').map(str::to_owned));
         kept.retain(|it| !ids.contains(it));
         row.search_organisations = kept.join(" ");
-        directories::save_change(identity, &tx, &usher, row, "search_organisation_ids").await?;
+        directory_changes::save_change(identity, &tx, &usher, row, "search_organisation_ids")
+            .await?;
         tx.commit().await?;
     }
     Ok(!searched.is_empty())

@@ -22,7 +22,9 @@ use crate::{
         social_provider,
     },
     error::Error,
-    foundation::{permissions::require_operator, rate_limits::SECRET_COMPARISONS},
+    foundation::{
+        directory_changes, permissions::require_operator, rate_limits::SECRET_COMPARISONS,
+    },
     sso_and_scim::{directories, social_providers},
 };
 
@@ -68,7 +70,7 @@ pub(crate) async fn adopt(
     } else {
         let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
         if claim(&tx, kind, Some(&key), id).await? {
-            directories::save_change(identity, &tx, caller, row, "resource_key").await?;
+            directory_changes::save_change(identity, &tx, caller, row, "resource_key").await?;
         }
     }
     tx.commit().await?;
@@ -161,7 +163,8 @@ async fn confirm_provider_secrets(
         // The new etag stops a concurrent run that is about to write the secrets of a lower version.
         match provider {
             Provider::Directory(row) => {
-                directories::save_change(identity, &tx, caller, *row, "secret_version").await?;
+                directory_changes::save_change(identity, &tx, caller, *row, "secret_version")
+                    .await?;
             }
             Provider::Social(mut row) => {
                 social_providers::save_change(identity, &tx, caller, &mut row, &["secret_version"])

@@ -21,6 +21,12 @@ pub(crate) fn tenant_issuer(shared: &str, tenant: &str) -> String {
     format!("{}/{tenant}/v2.0", shared.trim_end_matches(SHARED_ENDPOINT))
 }
 
+/// Returns true for an issuer at one of Okta's own domains.
+pub(crate) fn is_okta(issuer: &str) -> bool {
+    let host = issuer.split('/').nth(2).unwrap_or_default().to_ascii_lowercase();
+    [".okta.com", ".oktapreview.com", ".okta-emea.com"].iter().any(|end| host.ends_with(end))
+}
+
 /// The kind of a provider. It decides which claims name a person, and vouch for their address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum IssuerKind {

@@ -17,6 +17,8 @@ pub(crate) enum Goal {
 /// The next step of a challenge. `FactorStep` in the proto describes each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
+    /// The API calls it `PASSWORD`, with `proves_holder`.
+    Holder,
     Password,
     Code(Channel),
     Strong,
@@ -41,8 +43,9 @@ pub(crate) struct StepFacts {
     pub requires_phone: bool,
     /// True if codes go by SMS, so that the number must be confirmed.
     pub uses_sms: bool,
-    /// True if a code must prove the mailbox first: the address is unverified, SSO is about to link the account, or a
-    /// social sign-in is not recent enough.
+    /// True if SSO has met an account in use, and the person has not yet proved that it is theirs.
+    pub lacks_holder_proof: bool,
+    /// True if a code must prove the mailbox first: the address is unverified, or a social sign-in is not recent enough.
     pub needs_mailbox: bool,
     pub has_password: bool,
     /// True if the person has neither a password nor a directory, so a confirmation needs at least an emailed code.
@@ -80,6 +83,9 @@ pub(crate) fn needs_set_up(facts: &StepFacts) -> bool {
 }
 
 fn existing_factor(facts: &StepFacts) -> Option<Step> {
+    if facts.lacks_holder_proof {
+        return Some(Step::Holder);
+    }
     if facts.needs_mailbox && !facts.proved_email {
         return Some(Step::Code(Channel::Email));
     }
@@ -147,8 +153,9 @@ mod tests {
             ("a confirmation without a password needs a code", F { goal: Confirm, confirms_by_code: true, is_code_waived: true, ..F::default() }, Code(Email)),
             ("a code stands for a missing password", F::default(), Code(Email)),
             ("that code is enough", F { proved_email: true, ..F::default() }, Done),
-            ("SSO linking proves the mailbox first", F { needs_mailbox: true, proved_strong: false, ..owner }, Code(Email)),
-            ("SSO linking goes on after that", F { needs_mailbox: true, proved_email: true, ..password }, Done),
+            ("no code or app proves the holder", F { lacks_holder_proof: true, proved_email: true, ..owner }, Holder),
+            ("an unverified address is proved first", F { needs_mailbox: true, proved_strong: false, ..owner }, Code(Email)),
+            ("the challenge goes on after that", F { needs_mailbox: true, proved_email: true, ..password }, Done),
             ("an owned factor is always asked", F { has_strong_factor: true, ..password }, Strong),
             ("no code replaces it", F { has_strong_factor: true, proved_email: true, proved_sms: true, is_code_waived: true, ..sms }, Strong),
             ("a passkey alone is enough", F { required: Strength::Strong, ..owner }, Done),

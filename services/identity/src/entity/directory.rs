@@ -1,10 +1,9 @@
-use api::identity::v1::IdentifierRelation;
 use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
 use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
 
 use crate::{
-    domain::{identifiers, issuer::IssuerKind},
+    domain::issuer::{IssuerKind, is_okta},
     entity::directory_domain,
 };
 
@@ -44,8 +43,6 @@ pub(crate) struct Model {
     pub has_passed_trial: bool,
     /// The version whose words are in `directory_words`.
     pub indexed_version: i32,
-    /// The end of the last search for twins.
-    pub twins_searched_at: Option<DateTimeUtc>,
     /// The expiry date as `YYYY-MM-DD`, which sorts by time, or an empty text.
     pub client_secret_expires_on: String,
     pub is_secret_refused: bool,
@@ -53,17 +50,13 @@ pub(crate) struct Model {
     pub uses_form_post: bool,
     /// The last account that was checked since a domain was removed. `None` once all of its people are signed out.
     pub sign_out_after_id: Option<Uuid>,
-    /// The number of an `IdentifierRelation`.
-    pub identifier_relation: i32,
-    /// The number of times that all subjects have changed.
-    pub subject_generation: i32,
-    /// The number of times that all `externalId`s have changed.
-    pub external_id_generation: i32,
+    /// Read it with [`Model::requires_equal_ids`].
+    pub requires_equal_ids: Option<bool>,
+    /// False for a directory from 0.6.0 or earlier, at which people may sign in under their address.
+    pub refuses_address_subjects: bool,
     /// True from the deletion until the clean-up removes the row. Meanwhile it is a draft that nobody can see.
     pub is_deleted: bool,
-    /// The domains whose clean-up is not finished, separated by spaces.
-    pub removed_domains: String,
-    /// The sort key of the last SCIM record that the clean-up has checked. `None` if it is finished.
+    /// Set while the clean-up after a deletion is not finished.
     pub clean_up_after: Option<Uuid>,
 }
 
@@ -77,25 +70,11 @@ impl Model {
         !self.draft_domains.is_empty()
     }
 
-    pub(crate) fn identifier_relation(&self) -> IdentifierRelation {
-        IdentifierRelation::try_from(self.identifier_relation).unwrap_or_default()
-    }
-
-    /// Returns the relation by which identifiers are compared.
-    pub(crate) fn relation(&self) -> identifiers::Relation {
-        match self.identifier_relation() {
-            IdentifierRelation::Separate => identifiers::Relation::Separate,
-            _ if IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) => {
-                identifiers::Relation::Entra
-            }
-            IdentifierRelation::Unknown => identifiers::Relation::Unknown,
-            IdentifierRelation::Same => identifiers::Relation::Same,
-            IdentifierRelation::Unspecified => identifiers::Relation::Unscanned,
-        }
-    }
-
-    pub(crate) fn removed_domains(&self) -> impl Iterator<Item = String> {
-        self.removed_domains.split_whitespace().map(str::to_owned)
+    /// Returns true if two different stable identifiers in SSO and SCIM mean two people.
+    pub(crate) fn requires_equal_ids(&self) -> bool {
+        self.requires_equal_ids.unwrap_or_else(|| {
+            IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) || is_okta(&self.issuer)
+        })
     }
 
     /// Returns the domains, also of a draft.
@@ -156,22 +135,6 @@ pub(crate) async fn of_address(
 /// Returns a directory, and locks it. Until the end of the transaction, no account is linked to it.
 pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
     by_id(id).lock(LockType::Update).one(&**tx).await
-}
-
-/// Stores the relation that accounts have shown, unless it is known by now.
-pub(crate) async fn learn_relation(
-    connection: &db::Connection,
-    row: &Model,
-    relation: IdentifierRelation,
-) -> Result<(), DbErr> {
-    let open = [IdentifierRelation::Unspecified, IdentifierRelation::Unknown].map(i32::from);
-    if !open.contains(&row.identifier_relation) {
-        return Ok(());
-    }
-    let update = Entity::update_many()
-        .col_expr(Column::IdentifierRelation, Expr::value(i32::from(relation)))
-        .filter(Column::IdentifierRelation.is_in(open));
-    update.filter(Column::Id.eq(row.id)).exec(connection).await.map(drop)
 }
 
 /// Stores the reason of a failed sign-in, for the operator.

@@ -4,19 +4,30 @@ use crate::entity::user;
 
 /// The last directory that has had a domain. It may have dropped the domain since, or be deleted.
 ///
-/// A trigger on `directory_domains` is the only writer.
+/// Triggers on `directory_domains` write each claim, which also ends a release.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "domain_claims")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub domain: String,
     pub directory_id: Uuid,
+    /// True if staff have ended SSO for the domain. Until then it is a work domain.
+    pub is_released: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns true if an address is at a work domain, where the employer can give its mailbox to somebody else.
+pub(crate) async fn is_work_address(
+    connection: &db::Connection,
+    address: &str,
+) -> Result<bool, DbErr> {
+    let domain = address.rsplit('@').next().unwrap_or_default();
+    Ok(Entity::find_by_id(domain).one(connection).await?.is_some_and(|claim| !claim.is_released))
+}
 
 /// Returns true if a directory may act on an account, by sign-in, SCIM or renaming.
 ///

@@ -30,7 +30,7 @@ impl ActiveModelBehavior for ActiveModel {}
 pub(crate) enum RemovalReason {
     Erased,
     Unused,
-    /// It was never used, and this user has taken its address.
+    /// It was never used, and this user has taken its address or its SCIM user.
     ReplacedBy(Uuid),
 }
 
@@ -56,6 +56,11 @@ pub(crate) async fn remove_user(
         replaced_by: if let RemovalReason::ReplacedBy(id) = reason { Some(id) } else { None },
     };
     Entity::insert(former.into_active_model()).exec_without_returning(&**tx).await?;
+    if let RemovalReason::ReplacedBy(present) = reason {
+        // A SCIM user can move twice, and its first `id` must keep working.
+        let earlier = Entity::update_many().col_expr(Column::ReplacedBy, Expr::value(present));
+        earlier.filter(Column::ReplacedBy.eq(user.id)).exec(&**tx).await?;
+    }
     imported_person::clear(tx, user.id).await?;
     user::Entity::delete_by_id(user.id).exec(&**tx).await.map(drop)
 }

@@ -1,19 +1,17 @@
-mod account_address;
-pub(crate) mod contests;
-pub(crate) mod given_up_addresses;
-
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};
-use kernel::{Clock, DisplayName, PersonName};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use db::Transaction;
+use kernel::{Clock, DisplayName, EmailAddress, PersonName, Time};
+use sea_orm::entity::prelude::*;
 
-use crate::domain::name_parts;
+use crate::{
+    domain::{identifiers::spellings, name_parts},
+    entity::user,
+};
 
-pub(crate) use account_address::{address_of, addresses_at, main_addresses, new_address};
+/// The `invited_at` of an account that only stands in for a waiting user. No release removes it as unused before then.
+pub(crate) const STAND_IN_INVITED_AT: Time = Time::from_timestamp_secs(253_370_764_800).unwrap();
 
-/// The records that [`batch_after`] returns, unless they are the last.
-pub(crate) const BATCH: usize = 200;
-
-/// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
+/// A user as a directory has sent them with SCIM. Their SCIM `id` is usually that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "scim_users")]
 pub(crate) struct Model {
@@ -27,10 +25,13 @@ pub(crate) struct Model {
     pub user_name_hash: Vec<u8>,
     /// See [`exact_hash`].
     pub external_id_hash: Option<Vec<u8>>,
-    /// The first stable `externalId`. While it is `None`, that of the record counts.
+    /// The stable `externalId` under which the user was last bound.
     pub bound_external_id: Option<String>,
-    /// The directory's generation of `externalId`s when that was bound.
-    pub external_id_generation: i32,
+    /// The address of the other account that the user wants.
+    pub waits_for: Option<String>,
+    /// Set after a decision has taken a user off an account: that user keeps the account's `id`, so the account's next
+    /// user gets another.
+    pub scim_id: Option<Uuid>,
     /// See [`caseless_hash`].
     pub email_hash: Option<Vec<u8>>,
     pub is_active: bool,
@@ -59,6 +60,11 @@ impl Model {
             updated_at: now,
             ..Self::default()
         }
+    }
+
+    /// Returns the user's SCIM `id`.
+    pub(crate) fn id(&self) -> Uuid {
+        self.scim_id.unwrap_or(self.user_id)
     }
 
     /// Returns the row with this record, and with the columns that derive from it.
@@ -130,14 +136,52 @@ pub(crate) fn name_of(record: &scim::User) -> Option<PersonName> {
     Some(name_parts::from_directory(name, given_name, family_name))
 }
 
-/// Returns the next records of a directory, in the order of their sort keys.
-pub(crate) async fn batch_after(
+/// Returns the address for the account of a record: the first of its addresses that is at one of the domains.
+pub(crate) fn address_of(record: &scim::User, domains: &[String]) -> Option<EmailAddress> {
+    addresses_at(record, domains).next()
+}
+
+/// Returns the addresses of a record that are at one of the domains, the primary one first.
+pub(crate) fn addresses_at(
+    record: &scim::User,
+    domains: &[String],
+) -> impl Iterator<Item = EmailAddress> {
+    let valid = record.addresses().into_iter().filter_map(|it| EmailAddress::parse(it).ok());
+    valid.filter(|it| user::has_domain(it.as_str(), domains))
+}
+
+/// Selects the users of all directories that wait for one of these addresses.
+pub(crate) fn waiting_for(connection: &db::Connection, addresses: Vec<String>) -> Select<Entity> {
+    db::by_keys::<Entity, _>(connection, &[Column::WaitsFor], addresses)
+}
+
+/// Selects the users of a directory that have one of these values as their [`Model::scim_id`].
+pub(crate) fn with_scim_ids(
     connection: &db::Connection,
     directory: Uuid,
-    after: Uuid,
-) -> Result<Vec<Model>, DbErr> {
-    let later = of(directory).filter(Column::SortKey.gt(after));
-    later.order_by_asc(Column::SortKey).limit(BATCH as u64).all(connection).await
+    ids: &[Uuid],
+) -> Select<Entity> {
+    let keys = ids.iter().map(|id| (*id, directory));
+    db::by_keys::<Entity, _>(connection, &[Column::ScimId, Column::DirectoryId], keys)
+}
+
+/// Deletes the records of these accounts. A stand-in is then removed like any other unused account.
+pub(crate) async fn delete_all(
+    tx: &Transaction,
+    directory: Uuid,
+    accounts: &[Uuid],
+    now: Time,
+) -> Result<(), DbErr> {
+    user::Entity::update_many()
+        .col_expr(user::Column::InvitedAt, Expr::value(now))
+        .filter(user::Column::Id.is_in(accounts.iter().copied()))
+        .filter(user::Column::InvitedAt.eq(STAND_IN_INVITED_AT))
+        .exec(&**tx)
+        .await?;
+    let delete = Entity::delete_many()
+        .filter(Column::UserId.is_in(accounts.iter().copied()))
+        .filter(Column::DirectoryId.eq(directory));
+    delete.exec(&**tx).await.map(drop)
 }
 
 /// Returns records by the identifiers of their account and their directory.
@@ -156,6 +200,11 @@ pub(crate) async fn by_keys(
 /// Returns the hash by which `externalId` is found.
 pub(crate) fn exact_hash(text: &str) -> Vec<u8> {
     kernel::sha256(text.as_bytes()).to_vec()
+}
+
+/// Returns the hashes under which an `externalId` is looked up.
+pub(crate) fn hashes(external_id: &str) -> Vec<Vec<u8>> {
+    spellings(external_id).iter().map(|spelling| exact_hash(spelling)).collect()
 }
 
 /// Returns the hash by which `userName` and the email address are found, regardless of case.

@@ -78,8 +78,6 @@ pub(crate) struct Model {
     pub directory_id: Option<Uuid>,
     /// The person's identifier there. Read it with [`Model::subject`].
     pub directory_subject: String,
-    /// The directory's generation of subjects at the last SSO sign-in.
-    pub subject_generation: i32,
     /// The name as SSO last set it. While `display_name` equals it, the name is unedited and follows the directory.
     pub directory_name: String,
     /// False if `password_hash` is random, because the person has none or a directory has replaced it.
@@ -101,14 +99,12 @@ pub(crate) struct Model {
     pub deactivated_at: Option<DateTimeUtc>,
     /// The `updated_at` at which a cause of suspension was last added.
     pub suspended_at: Option<DateTimeUtc>,
-    /// A given-up address that the SCIM record does not show, such as after a refused rename or the loss of the domain.
-    pub given_up_email: Option<String>,
-    /// See [`Model::has_other_sso_address`].
-    pub doubted_email_hash: Option<Vec<u8>>,
-    /// See [`Model::is_address_contested`].
-    pub contested_email_hash: Option<Vec<u8>>,
-    /// True once a link to a directory, or a provisioning, has ended.
-    pub had_directory: bool,
+    /// The `suspended_at` of a deactivation that has left an unused account without direct rights.
+    pub vacated_at: Option<DateTimeUtc>,
+    /// True if SCIM has deactivated a user at the address of this unused account. Then nobody can take it.
+    pub is_held: bool,
+    /// The last SSO sign-in whose verified address was the account's.
+    pub email_verified_at: Option<DateTimeUtc>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.

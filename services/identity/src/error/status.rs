@@ -90,7 +90,7 @@ impl From<Error> for Status {
             Error::DirectoryIsDraft => DirectoryIsDraft,
             Error::TrialRequired => TrialRequired,
             Error::ConflictNotFound => ConflictNotFound,
-            Error::ConflictNotResolved => ConflictNotResolved,
+            Error::ConflictNotResolved | Error::ConflictOpen => ConflictNotResolved,
             Error::DirectorySearchOff => DirectorySearchOff,
             Error::RecentSignInRequired => RecentSignInRequired,
             Error::ClientUnauthorised | Error::DeviceGrantOff => ClientUnauthorised,

@@ -47,7 +47,8 @@ pub(crate) async fn set_addresses(
 ) -> Result<(), Error> {
     former_address::record_lost(tx, after, now).await?;
     // The statement sets the time, because the transaction may have advanced it since `before` was read.
-    let after = user::Model { updated_at: before.updated_at, ..after.clone() };
+    let mut after = user::Model { updated_at: before.updated_at, ..after.clone() };
+    after.email_verified_at.take_if(|_| before.email != after.email);
     let changed = user::update(before, &after)
         .col_expr(user::Column::UpdatedAt, user::updated_at(now))
         .exec(&**tx)
@@ -80,7 +81,7 @@ pub(crate) async fn free_address(
 
 /// Returns the person who was invited at an email address but has never enrolled, if there is one.
 ///
-/// Errors: another account than that of `taker` has the address and was used.
+/// Errors: another account than that of `taker` has the address, and was used or is held.
 pub(crate) async fn find_invited_holder(
     tx: &Transaction,
     email: &EmailAddress,
@@ -88,7 +89,9 @@ pub(crate) async fn find_invited_holder(
 ) -> Result<Option<user::Model>, Error> {
     let holder = user::of_email(email).lock(LockType::Update).one(&**tx).await?;
     match holder.filter(|holder| holder.id != taker) {
-        Some(holder) if holder.status != user::Status::Invited => Err(Error::EmailTaken),
+        Some(holder) if holder.status != user::Status::Invited || holder.is_held => {
+            Err(Error::EmailTaken)
+        }
         holder => Ok(holder),
     }
 }

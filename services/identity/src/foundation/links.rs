@@ -4,6 +4,7 @@ pub(crate) mod codes;
 pub(crate) mod inspect;
 pub(crate) mod revocation;
 pub(crate) mod single_use;
+pub(crate) mod work_mailboxes;
 
 use std::{net::IpAddr, time::Duration};
 
@@ -15,7 +16,6 @@ use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 use crate::{
     Identity,
     entity::{
-        scim_user::given_up_addresses,
         ticket::{self, Purpose},
         user,
     },
@@ -57,21 +57,6 @@ pub(crate) fn parse_return_path(text: String) -> Result<String, Malformed> {
     if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }
 
-/// Returns true if an undo link has nothing left to undo, or may be in a successor's mailbox.
-///
-/// The link to SSO has removed the password and the recovery address, and rests on the address that stays.
-pub(crate) async fn is_undo_obsolete(
-    connection: &db::Connection,
-    link: &ticket::Model,
-    user: &user::Model,
-) -> Result<bool, DbErr> {
-    Ok(link.address == user.email
-        && link.replacement.is_empty()
-        && !user.is_disputed()
-        && (user.needs_directory()
-            || given_up_addresses::is_address_given_up(connection, user).await?))
-}
-
 /// Stores a ticket, and asks the mailer to send its message.
 ///
 /// Event: `identity.account.mail.v1`.
@@ -92,10 +77,24 @@ pub(crate) async fn send_password_link(
     tx: &Transaction,
     user: &user::Model,
 ) -> Result<(), DbErr> {
-    let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    let link = ticket::Model::new(id, Purpose::Password, user.email.clone(), now);
-    let link = ticket::Model { user_id: Some(user.id), locale: user.locale.clone(), ..link };
+    send(identity, tx, password_link(identity, user), AccountMail::PasswordReset).await
+}
+
+/// Emails a password reset link on the word of staff with `users.manage`. It works even at a work domain.
+pub(crate) async fn send_vouched_link(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+) -> Result<(), DbErr> {
+    let state = work_mailboxes::VOUCHED.to_owned();
+    let link = ticket::Model { state, ..password_link(identity, user) };
     send(identity, tx, link, AccountMail::PasswordReset).await
+}
+
+fn password_link(identity: &Identity, user: &user::Model) -> ticket::Model {
+    let id = identity.clock.new_id();
+    let link = ticket::Model::new(id, Purpose::Password, user.email.clone(), identity.clock.now());
+    ticket::Model { user_id: Some(user.id), locale: user.locale.clone(), ..link }
 }
 
 /// Counts a message to an address. Returns how long the next one for the same purpose must wait.

@@ -18,6 +18,7 @@ pub(crate) mod begin_sign_in;
 pub(crate) mod check;
 pub(crate) mod check_all;
 pub(crate) mod claims;
+pub(crate) mod complete_challenge;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod failure;
@@ -29,9 +30,11 @@ pub(crate) mod health;
 pub(crate) mod index;
 mod ldap;
 pub(crate) mod list;
+pub(crate) mod list_work_domains;
 mod metrics;
 pub(crate) mod pending_authorisation;
 pub(crate) mod provider;
+pub(crate) mod release_work_domain;
 pub(crate) mod remove_identity;
 pub(crate) mod removed_domains;
 pub(crate) mod search;
@@ -44,14 +47,17 @@ pub(crate) mod update;
 
 use std::sync::Arc;
 
-use api::identity::v1::{Directory, DirectoryChanged};
-use db::{DbErr, Transaction};
+use api::identity::v1::Directory;
 use kernel::{Fields, SealKey, Uuid, parse_id};
-use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
-use service::{Caller, Event, HttpClient, Infra};
+use service::{Caller, HttpClient, Infra};
 
 use self::provider::{Client, metadata::Metadata};
-use crate::{Identity, entity::directory, error::Error, foundation::permissions::require_owner};
+use crate::{
+    Identity,
+    entity::directory,
+    error::Error,
+    foundation::{directory_changes::publish_change, permissions::require_owner},
+};
 
 /// Directories (SSO identity providers) of the platform.
 const MAX_DIRECTORIES: u64 = 10_000;
@@ -118,6 +124,7 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
         is_draft: row.is_draft(),
         has_passed_trial: row.is_draft() && row.has_passed_trial,
         has_conflicts: None,
+        requires_equal_ids: Some(row.requires_equal_ids()),
         redirect_url: Client::from(&row).redirect_url(identity),
         is_secret_expiring: secret_health::is_expiring(Client::from(&row), identity.clock.now()),
         is_secret_refused: row.is_secret_refused,
@@ -147,50 +154,6 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
         last_failure_at: row.last_failure_at.map(api::timestamp),
         created_at: Some(api::timestamp(row.created_at)),
     }
-}
-
-/// Saves a locked directory with a new etag. `field` names the change. Event: `identity.directory.changed.v1`.
-pub(crate) async fn save_change(
-    identity: &Identity,
-    tx: &Transaction,
-    by: &Caller,
-    mut row: directory::Model,
-    field: &str,
-) -> Result<(), DbErr> {
-    row.version += 1;
-    row.clone().into_active_model().reset_all().update(&**tx).await?;
-    let domains = row.domains(tx).await?;
-    publish_change(identity, tx, by, &row, &domains, vec![field.to_owned()]).await
-}
-
-/// Tells other services the name and the domains of a directory after a change. They know no draft.
-///
-/// Event: `identity.directory.changed.v1`.
-pub(crate) async fn publish_change(
-    identity: &Identity,
-    tx: &Transaction,
-    by: &Caller,
-    row: &directory::Model,
-    domains: &[String],
-    fields: Vec<String>,
-) -> Result<(), DbErr> {
-    if row.is_draft() {
-        return Ok(());
-    }
-    let event = DirectoryChanged {
-        directory_id: row.id.to_string(),
-        version: row.version,
-        domains: domains.to_vec(),
-        actor_id: by.subject.to_string(),
-        fields,
-        display_name: row.display_name.clone(),
-    };
-    service::publish(
-        tx,
-        &identity.clock,
-        [Event::required(api::events::DIRECTORY_CHANGED, row.id, &event)],
-    )
-    .await
 }
 
 #[cfg(test)]

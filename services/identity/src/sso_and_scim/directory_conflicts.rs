@@ -1,6 +1,9 @@
-//! The conflicts of [account matching](crate::domain::account_matching), which the platform owner resolves.
+//! The platform owner's part in [account matching](crate::foundation::bindings): conflicts and vouches.
 
 mod changes;
-mod decisions;
+mod claims;
 pub(crate) mod list;
+pub(crate) mod list_vouchable;
+mod question;
 pub(crate) mod resolve;
+pub(crate) mod vouch;

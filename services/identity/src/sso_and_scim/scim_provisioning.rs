@@ -4,37 +4,35 @@
 //! |---|---|
 //! | `tokens` | the bearer tokens of directories |
 //! | `people` | `/Users`: the records, as they were sent |
-//! | `account_updates` | the effect of a record on its account |
-//! | `reachable_accounts` | the accounts that a directory may change |
+//! | `user_writes`, `placement` | the transaction that stores a user, and the choice of its account |
+//! | `account_updates` | the effect of a bound user on its account |
+//! | `waiting_users` | the users without a binding |
 //! | `deactivation` | the suspension of leavers |
 //! | `late_deletes` | deletions that may mean an earlier user |
 //! | `moved_records` | the earlier `id` of a user whose record has moved to another account |
-//! | `conflicts` | the accounts that may or may not be a record's |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
 
 mod account_updates;
 pub(crate) mod answer_request;
 pub(crate) mod check_token;
-mod conflicts;
 mod deactivation;
 pub(crate) mod fill_name_parts;
-pub(crate) mod find_twins;
 pub(crate) mod get_status;
 mod groups;
 mod late_deletes;
-mod lost_addresses;
 pub(crate) mod metrics;
 mod moved_records;
 mod outcome;
 pub(crate) mod people;
-mod reachable_accounts;
+mod placement;
 pub(crate) mod revoke_tokens;
 pub(crate) mod rotate_token;
-pub(crate) mod scan_identifiers;
 mod tokens;
+mod user_writes;
+pub(crate) mod waiting_users;
 
-pub(crate) use groups::{copy_groups, leave_groups};
+pub(crate) use groups::leave_groups;
 use kernel::{Time, Uuid};
 
 use crate::Identity;

@@ -129,13 +129,34 @@ impl TestService {
         Ok(self.person().directories().finish_directory_sign_in(request).await?.into_inner())
     }
 
-    /// Signs in the person with these claims.
-    pub(crate) async fn sign_in_at(
+    /// Returns Usher's answer to a provider's token with these claims.
+    pub(crate) async fn return_from(
         &self,
         issuer: &Issuer,
         claims: Value,
     ) -> FinishDirectorySignInResponse {
         issuer.answer_with(claims, Signature::Genuine);
         self.come_back(self.sso_callback(issuer).await).await.unwrap()
+    }
+
+    /// Signs in the person with these claims. If Usher asks for the holder's proof, they give the password of [`STAFF`].
+    pub(crate) async fn sign_in_at(
+        &self,
+        issuer: &Issuer,
+        claims: Value,
+    ) -> FinishDirectorySignInResponse {
+        let answer = self.return_from(issuer, claims).await;
+        let token = &answer.challenge_token;
+        if token.is_empty() || !self.read(token).await.unwrap().proves_holder {
+            return answer;
+        }
+        let password = answer_factor_challenge_request::Answer::Password(STAFF.1.to_owned());
+        let next = self.answer(token, password).await.unwrap().challenge.unwrap();
+        if next.step() != FactorStep::Done {
+            return answer;
+        }
+        let CompleteFactorChallengeResponse { user, tokens, .. } =
+            self.complete(token).await.unwrap();
+        FinishDirectorySignInResponse { user, tokens, challenge_token: String::new(), ..answer }
     }
 }

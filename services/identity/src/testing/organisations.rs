@@ -40,6 +40,8 @@ pub(crate) struct Organisations {
     pub has_sole_manager: bool,
     /// The administrators of organisations who count towards every MFA reset.
     pub account_administrators: Vec<String>,
+    /// The users who are staff, or administer an organisation.
+    pub administrators: Vec<String>,
     /// The organisation whose last owner every user is; empty if there is none.
     pub last_owner_of: String,
     /// The policy for the sign-in of every person.
@@ -50,6 +52,8 @@ pub(crate) struct Organisations {
     pub removed: Vec<String>,
     /// The users who are not used anywhere.
     pub unused: HashMap<String, UnusedUser>,
+    /// The users who have rights that no SCIM group has given them.
+    pub with_direct_rights: HashSet<String>,
     /// The applications that sign people in, by identifier.
     pub clients: HashMap<String, FakeClient>,
     /// The former subject that every person has for an application, by its identifier.
@@ -160,7 +164,6 @@ impl MembershipService for FakeOrganisations {
                 factor_demanded_by: "School A".to_owned(),
                 phone_demanded_by: "School B".to_owned(),
                 help_text: String::new(),
-                may_leave_directory: !state.sign_in_policy.refuses_password_accounts(),
             })),
         }
     }
@@ -189,9 +192,29 @@ impl MembershipService for FakeOrganisations {
         request: Request<FindUnusedUsersRequest>,
     ) -> Answer<FindUnusedUsersResponse> {
         assert!(service::Caller::of(&request)?.has_scope("users.dispose"));
-        let (state, wanted) = (self.state(), request.into_inner().user_ids);
-        let users = wanted.iter().filter_map(|id| state.unused.get(id).cloned()).collect();
-        Ok(Response::new(FindUnusedUsersResponse { users }))
+        let FindUnusedUsersRequest { user_ids, counts_only_direct_rights } = request.into_inner();
+        let state = self.state();
+        state.require_implemented("FindUnusedUsers")?;
+        let users = user_ids.into_iter().filter_map(|user_id| {
+            if !counts_only_direct_rights {
+                return state.unused.get(&user_id).cloned();
+            }
+            let is_unused = !state.with_direct_rights.contains(&user_id);
+            is_unused.then(|| UnusedUser { user_id, ..Default::default() })
+        });
+        Ok(Response::new(FindUnusedUsersResponse { users: users.collect() }))
+    }
+
+    async fn find_administrators(
+        &self,
+        request: Request<FindAdministratorsRequest>,
+    ) -> Answer<FindAdministratorsResponse> {
+        assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        let state = self.state();
+        state.require_implemented("FindAdministrators")?;
+        let mut user_ids = request.into_inner().user_ids;
+        user_ids.retain(|id| state.administrators.contains(id));
+        Ok(Response::new(FindAdministratorsResponse { user_ids }))
     }
 }
 

@@ -21,6 +21,8 @@ pub(crate) enum Template {
     VerificationCode,
     /// A password reset link.
     PasswordReset,
+    /// To a mailbox at a work domain: what to do instead of a password reset, or of undoing a change of address.
+    WorkAddress,
     /// To a person who asks for a password reset, but has not enrolled: the link of their pending invitation.
     EnrolmentPending,
     /// The password of an account was changed.
@@ -81,7 +83,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 36] = [
+    pub(crate) const ALL: [Self; 37] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -90,6 +92,7 @@ impl Template {
         Self::RegistrationExpired,
         Self::VerificationCode,
         Self::PasswordReset,
+        Self::WorkAddress,
         Self::EnrolmentPending,
         Self::PasswordChanged,
         Self::NewDevice,
@@ -131,6 +134,7 @@ impl Template {
             Self::RegistrationExpired => "registration-expired",
             Self::VerificationCode => "verification-code",
             Self::PasswordReset => "password-reset",
+            Self::WorkAddress => "work-address",
             Self::EnrolmentPending => "enrolment-pending",
             Self::PasswordChanged => "password-changed",
             Self::NewDevice => "new-device",

@@ -199,6 +199,13 @@ const MOVED: &[Variable] = &[
     ACCOUNT,
 ];
 
+const WORK: &[Variable] = &[
+    optional("recipient_name", Kind::Line),
+    optional("new_address", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
+];
+
 const REPLACED: &[Variable] = &[
     required("new_address", Kind::Line),
     required("link", Kind::Link),
@@ -289,6 +296,7 @@ impl Template {
             Self::RegistrationExpired => UNFINISHED,
             Self::VerificationCode => CODE,
             Self::PasswordReset | Self::AddressConfirmation => RESET,
+            Self::WorkAddress => WORK,
             Self::EnrolmentPending => UNENROLLED,
             Self::NameProposed => NAME,
             Self::PhoneRequested | Self::FactorResetRequested => FROM_ORGANISATION,

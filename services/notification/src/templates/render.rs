@@ -201,7 +201,7 @@ mod tests {
 
         let mut security = requests();
         security.retain_mut(|(_, request)| request.variables.remove("platform_name").is_some());
-        assert_eq!(security.len(), 2 * 17);
+        assert_eq!(security.len(), 2 * 18);
         for (_, request) in security {
             let mail = render(&fixture, request).await;
             assert!(mail.subject.contains("Northfield ID"), "{}", mail.subject);

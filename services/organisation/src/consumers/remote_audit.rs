@@ -154,7 +154,11 @@ fn decode(message: &Message) -> Option<RemoteEvent> {
 fn directory_event(message: &Message) -> Option<RemoteEvent> {
     let DirectoryChanged { directory_id, version, domains, actor_id, fields, display_name } =
         DirectoryChanged::decode(message.payload.as_slice()).ok()?;
-    let (id, actor) = parse_ids(&directory_id, &actor_id).ok()?;
+    // A released work domain has no directory, so its record names the domain.
+    let is_release = directory_id.is_empty() && fields == ["released_domain"];
+    let id = if is_release { None } else { Some(parse_id(&directory_id).ok()?) };
+    let fields = if is_release { [fields, domains.clone()].concat() } else { fields };
+    let actor = parse_id(&actor_id).ok()?;
     let action = RemoteAction {
         actor: (actor, actor_kind(actor == kernel::PROVISIONING_ID)),
         action: if domains.is_empty() {
@@ -166,13 +170,13 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
         },
         at: message.time,
         organisation: PLATFORM,
-        target: ("directory", Some(id)),
+        target: ("directory", id),
         details: fields.into_iter().take(20).map(AuditDetail::Field).collect(),
     };
     Some(RemoteEvent {
         id: message.id,
         action,
-        directory: Some(directory::Model {
+        directory: id.map(|id| directory::Model {
             id,
             version,
             domains: domains.join(" "),
@@ -315,6 +319,7 @@ mod tests {
         a_malformed_event_is_rejected,
         a_late_event_does_not_bring_the_domains_of_a_directory_back,
         each_event_of_a_batch_is_recorded_once,
+        a_released_domain_is_recorded_and_copied_to_no_directory,
     );
 
     fn message(fixture: &TestService, key: &str, payload: Vec<u8>) -> Message {
@@ -363,6 +368,23 @@ mod tests {
         let found = history(&owner, &root, "service_accounts.set_scopes").await.remove(0);
         assert_eq!(found.details, ["removed_scopes=verifications.create"]);
         assert_eq!((found.target_id, found.actor_id), (account, owner.id.to_string()));
+    }
+
+    async fn a_released_domain_is_recorded_and_copied_to_no_directory(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let owner = fixture.platform_owner().await;
+        let event = DirectoryChanged {
+            domains: vec!["a.example".to_owned()],
+            actor_id: owner.id.to_string(),
+            fields: vec!["released_domain".to_owned()],
+            ..Default::default()
+        };
+        let message = message(&fixture, "identity.directory.changed.v1", event.encode_to_vec());
+        handle(&fixture.service, message).await.unwrap();
+        let found = history(&owner, &PLATFORM.to_string(), "directories.update").await.remove(0);
+        assert_eq!(found.details, ["field=released_domain", "field=a.example"]);
+        let database = fixture.service.database.read();
+        assert!(!directory::has_domain(database, "a.example").await.unwrap());
     }
 
     async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(test_infra: TestInfra) {

@@ -1,33 +1,43 @@
 //! The invitee's account at the identity service.
 
-use api::identity::v1::{CreateInvitedUserRequest, user_service_client::UserServiceClient};
+use api::identity::v1::{
+    CreateInvitedUserRequest, GetUserRequest, UserStatus, user_service_client::UserServiceClient,
+};
 use kernel::{Uuid, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Peer;
-use tonic::Status;
+use tonic::{Code, Status};
 
 use crate::{
     Organisations,
-    entity::invitation,
+    entity::{directory, invitation},
     error::Error,
     shared_rules::people::invited::{reset_name, set_name},
 };
 
-/// The account to which a new invitation link is sent.
-pub(crate) struct Invitee {
-    pub id: Uuid,
-    /// True if the invitee can accept only through the emailed link, and not just by signing in.
-    pub needs_link: bool,
-}
-
 /// Looks up the address of an earlier invitation again, and returns its account. Creates one if there is none.
 ///
 /// This may not be the account that was first invited, because the address may have passed to somebody else.
+///
+/// Errors: the invitee has left an address at a directory's domain. That revokes the invitation, but its event may
+/// still be on its way.
 pub(crate) async fn find_or_create_invitee(
     service: &Organisations,
     earlier: &invitation::Model,
-) -> Result<Invitee, Error> {
+) -> Result<Uuid, Error> {
     let mut users = identity_client(service).await?;
+    let domain = earlier.email.rsplit('@').next().unwrap_or_default();
+    if directory::has_domain(service.database.read(), domain).await? {
+        let request = GetUserRequest { id: earlier.invitee_id.to_string(), ..Default::default() };
+        let invitee = match users.get_user(request).await {
+            Err(status) if status.code() == Code::NotFound => None,
+            answer => answer.map_err(peer_error)?.into_inner().user,
+        };
+        let invitee = invitee.filter(|user| user.status() != UserStatus::Disposed);
+        if invitee.is_some_and(|user| user.email != earlier.email) {
+            return Err(Error::NotPending(invitation::State::Revoked));
+        }
+    }
     let request = CreateInvitedUserRequest {
         email: earlier.email.clone(),
         display_name: earlier.display_name.clone(),
@@ -36,11 +46,7 @@ pub(crate) async fn find_or_create_invitee(
     };
     let answer = users.create_invited_user(request).await;
     let user = answer.map_err(peer_error)?.into_inner().user.unwrap_or_default();
-    let id = parse_id(&user.id)
-        .map_err(|_| Error::Internal("a user without an identifier".to_owned()))?;
-    // `email_given_up` means that, according to the person's directory, the mailbox may now be somebody else's. Only
-    // the emailed link can then prove that the account's owner still reads it.
-    Ok(Invitee { id, needs_link: user.email_given_up })
+    parse_id(&user.id).map_err(|_| Error::Internal("a user without an identifier".to_owned()))
 }
 
 /// After the invitee's name was corrected in an invitation, copies the name to the account, unless it has enrolled.

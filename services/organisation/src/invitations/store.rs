@@ -142,8 +142,7 @@ async fn build<'a>(
         }
         let is_refused = has_account && !account.email_unverified && draft.refuses_accounts;
         let Draft { root, is_bulk, .. } = draft;
-        let mut row = draft.row(service, invitee, change.now);
-        row.needs_link = account.email_given_up;
+        let row = draft.row(service, invitee, change.now);
         Ok(NewInvitation { call, row, root, is_bulk, is_refused })
     };
     Ok(wanted.into_iter().zip(pairs).map(build).collect())

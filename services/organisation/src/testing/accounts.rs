@@ -24,6 +24,8 @@ pub(super) struct Accounts {
     pub signer: Signer,
     /// The users by address.
     pub users: Arc<Mutex<HashMap<String, User>>>,
+    /// The addresses at work domains, with the last SSO sign-in that has verified each.
+    pub work_addresses: Arc<Mutex<HashMap<String, Option<kernel::Time>>>>,
     /// The names that were proposed to users.
     pub proposed_names: Arc<Mutex<Vec<String>>>,
     pub reserved_client_ids: Arc<Mutex<Vec<String>>>,
@@ -101,8 +103,12 @@ impl UserService for Accounts {
         let users = self.users.lock().unwrap();
         let user = users.values().find(|user| user.id == id).cloned();
         let user = user.ok_or_else(|| Status::not_found("no such user"))?;
-        let is_email_in_doubt = show_email_doubt.then_some(user.email_given_up);
-        Ok(Response::new(GetUserResponse { user: Some(user), is_email_in_doubt }))
+        let work = self.work_addresses.lock().unwrap().get(&user.email).copied();
+        Ok(Response::new(GetUserResponse {
+            user: Some(user),
+            is_email_in_doubt: show_email_doubt.then_some(work.is_some()),
+            email_verified_at: work.flatten().map(api::timestamp),
+        }))
     }
 
     async fn get_sign_in_status(
@@ -122,7 +128,7 @@ impl UserService for Accounts {
         let users = self.users.lock().unwrap();
         let responses = (0..).zip(request.into_inner().requests).filter_map(|(index, asked)| {
             let user = users.values().find(|user| user.id == asked.id)?.clone();
-            Some((index, GetUserResponse { user: Some(user), is_email_in_doubt: None }))
+            Some((index, GetUserResponse { user: Some(user), ..Default::default() }))
         });
         Ok(Response::new(BatchGetUsersResponse { responses: responses.collect() }))
     }
@@ -312,9 +318,9 @@ impl super::TestService {
         self.report_directory(id, 2, &[]).await;
     }
 
-    /// Marks the address of an account as one that SCIM has given up.
-    pub(crate) fn give_up_address(&self, email: &str) {
-        self.accounts.users.lock().unwrap().get_mut(email).unwrap().email_given_up = true;
+    /// Puts an address at a work domain. `verified_at` is the last SSO sign-in with it.
+    pub(crate) fn set_work_address(&self, email: &str, verified_at: Option<kernel::Time>) {
+        self.accounts.work_addresses.lock().unwrap().insert(email.to_owned(), verified_at);
     }
 
     /// Makes `GetUser` fail for this user alone.

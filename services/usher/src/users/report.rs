@@ -107,8 +107,8 @@ impl Report {
         self.without_factor.print("warning: people who lose a second factor");
         if *unverified > 0 {
             eprintln!(
-                "note: new accounts with an unverified address: {unverified}. SCIM lists a conflict instead \
-                 of adopting such an account. If the source vouches for them, import with email_verified."
+                "note: new accounts with an unverified address: {unverified}. If the source vouches for \
+                 them, import with email_verified."
             );
         }
         let rows = self.rows();

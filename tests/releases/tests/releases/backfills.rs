@@ -5,11 +5,10 @@ use sea_orm::{ConnectionTrait as _, Statement};
 use testkit::eventually;
 
 /// The rows that still wait, with their service.
-const WAITING: [(&str, &str); 11] = [
+const WAITING: [(&str, &str); 10] = [
     ("identity", "users WHERE name_version = 0 AND provisioned_by IS NOT NULL"),
     ("identity", "user_words WHERE is_stale"),
     ("identity", "directories WHERE indexed_version <> version"),
-    ("identity", "directories WHERE identifier_relation = 0"),
     ("identity", "directory_domains WHERE domain NOT IN (SELECT domain FROM domain_claims)"),
     ("organisation", "organisation_words WHERE is_stale"),
     ("organisation", "person_words WHERE is_stale"),

@@ -7,7 +7,7 @@ use releases::data::{
     send_webhooks_to,
 };
 use serde_json::{Value, json};
-use stories::{Client, Platform, ScimClient, binary};
+use stories::{Client, Platform, ScimClient, binary, vouch_for};
 use testkit::{HttpSink, eventually};
 
 use crate::data::assert_signed;
@@ -65,13 +65,21 @@ pub async fn the_chosen_secrets_work(platform: &Platform, company: &Company) {
 }
 
 /// Paul is reactivated, Quinn joins the group, and Olga leaves it.
-pub async fn the_group_still_gives_its_role(owner: &Client, company: &Company) {
+pub async fn the_group_still_gives_its_role(
+    platform: &Platform,
+    owner: &Client,
+    company: &Company,
+) {
     let Company { id, group, olga, paul, .. } = company;
     let member =
         async |user: &str| owner.get(&format!("/api/organisations/{id}/members/{user}")).await;
     member(paul).await.expect(404);
     let scim = ScimClient::new(&owner.url("/scim/v2"), &company.scim_token);
     scim.set_active(paul, true).await;
+    // His user has no stable identifier, so it waits.
+    let account = owner.get(&format!("/api/users/{paul}")).await.expect(200);
+    assert_eq!(account["status"], "suspended");
+    vouch_for(platform, account["provisioned_by_id"].as_str().expect("a directory"), paul).await;
     let quinn = scim.create_user("quinn@staff.example", "Quinn Norton").await;
     let operations = json!([
         { "op": "add", "path": "members", "value": [{ "value": quinn }] },

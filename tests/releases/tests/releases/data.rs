@@ -22,6 +22,10 @@ use testkit::{
 
 use crate::{backfills, college, company, customer, school, trust};
 
+/// The fields of stored responses whose removal the changelog lists.
+const REMOVED_FIELDS: [&str; 3] =
+    ["can_be_new_identifiers", "can_be_separate_identifiers", "identifier_relation"];
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_00d4fbc() {
     people_go_on("00d4fbc/sqlite").await;
@@ -149,7 +153,7 @@ async fn people_go_on_with(data: &str, loaded: Data) {
         company::the_failed_webhook_is_resent(&owner, company).await;
         company::the_same_files_change_nothing(&platform, &owner, company, &database_url).await;
         company::the_chosen_secrets_work(&platform, company).await;
-        company::the_group_still_gives_its_role(&owner, company).await;
+        company::the_group_still_gives_its_role(&platform, &owner, company).await;
         company::the_feed_continues(&owner, company).await;
         company::mia_keeps_her_password_and_subject(&platform, &owner, company).await;
         company::noah_must_verify_his_address(&platform, &owner, company).await;
@@ -340,6 +344,9 @@ async fn everything_is_as_it_was(platform: &Platform, owner: &Client, notes: &No
 fn contains(new: &Value, old: &Value) -> bool {
     match (new, old) {
         (Value::Object(new), Value::Object(old)) => old.iter().all(|(name, old)| {
+            if REMOVED_FIELDS.contains(&name.as_str()) {
+                return true;
+            }
             // c31d241 called the reason of a dead letter its ground.
             let name = if name == "ground" { "reason" } else { name };
             new.get(name).is_some_and(|new| contains(new, old))

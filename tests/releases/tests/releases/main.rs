@@ -5,5 +5,6 @@ mod customer;
 mod data;
 mod interface;
 mod queues;
+mod rollback;
 mod school;
 mod trust;

@@ -158,6 +158,11 @@ impl Browser {
         self.open(&format!("data:text/html;base64,{}", BASE64_STANDARD.encode(html))).await;
     }
 
+    /// Forgets the sessions at all sites, so that the next person can use this browser.
+    pub async fn clear_cookies(&self) {
+        self.tell("Network.clearBrowserCookies", json!({})).await;
+    }
+
     pub async fn reload(&self) {
         self.client.refresh().await.expect("a page");
     }

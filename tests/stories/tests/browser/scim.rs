@@ -110,7 +110,7 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     owner.check("home-conflict").await;
     owner.press("Show all conflicts").await;
     owner.press("Same person").await;
-    owner.sees("cannot sign in until it activates the account again").await;
+    owner.sees("cannot sign in until it has an active user for them").await;
     owner.press("Deutsch").await;
     owner.check("conflict-same").await;
     owner.press("Abbrechen").await;

@@ -17,7 +17,7 @@ use crate::{
 impl World {
     /// Returns a connection to the identity service with a person's last session.
     pub fn signed_in(&self, who: Person) -> Peer {
-        self.services.identity(&self.truth.sessions[&who].token.0)
+        self.services.identity(&self.truth.sessions[&who].tokens.0.access_token)
     }
 
     pub async fn add_passkey(&mut self, who: Person) -> Outcome {
@@ -86,29 +86,26 @@ impl World {
 
     pub async fn confirm_address(&mut self, who: Person) -> Outcome {
         let link_token = self.open_mail(who, AccountMail::EmailConfirmation)?;
-        let before = self.own_account(who).shown.address;
+        let before = self.truth.clone();
         call!(
             self.signed_in(who),
             ChallengeServiceClient::confirm_email,
             ConfirmEmailRequest { link_token }
         )?;
         self.read_accounts().await;
-        self.truth.judge_address_change(who, before)
+        self.truth.judge_move(&before, who)
     }
 
     pub async fn undo_address(&mut self, who: Person) -> Outcome {
         let link_token = self.open_mail(who, AccountMail::EmailChanged)?;
+        let before = self.truth.clone();
         call!(
             self.services.anonymous(),
             ChallengeServiceClient::undo_email_change,
             UndoEmailChangeRequest { link_token }
         )?;
         self.read_accounts().await;
-        // A dispute ends the link, which may be a thief's.
-        for account in &mut self.truth.accounts {
-            account.link.take_if(|_| account.shown.disputing_address.is_some());
-        }
-        Ok(())
+        self.truth.judge_move(&before, who)
     }
 
     fn own_account(&mut self, who: Person) -> &mut Account {
@@ -117,6 +114,7 @@ impl World {
 
     fn current_password(&mut self, who: Person) -> String {
         let account = self.own_account(who);
-        if account.had_password && !account.has_lost_own_ways { PASSWORD } else { "" }.to_owned()
+        if account.had_password && account.shown.subject.is_empty() { PASSWORD } else { "" }
+            .to_owned()
     }
 }

@@ -1,36 +1,93 @@
 //! The organisation, its invitations and its members.
 
 use api::organisation::v1::{
+    group_mapping_service_client::GroupMappingServiceClient,
     invitation_service_client::InvitationServiceClient,
+    membership_service_client::MembershipServiceClient,
     organisation_service_client::OrganisationServiceClient,
     permission_service_client::PermissionServiceClient, *,
 };
+use prost_types::FieldMask;
 
 use crate::{
-    oracle::{Outcome, forbid, succeeds},
-    truth::{self, Address, Person, Policy, Random},
+    oracle::{Outcome, Stop, forbid, succeeds},
+    truth::{self, Address, Person, Provider, Random},
     world::{World, call, token_of},
 };
 
 impl World {
-    pub async fn create_organisation(&mut self, policy: Policy) -> Outcome {
-        let mut wanted = SignInPolicy::default();
-        match policy {
-            Policy::Open => {}
-            Policy::StrongMfa => wanted.set_sign_in_factor(SignInFactor::Strong),
-            Policy::SsoRequired => wanted.set_password_accounts(PasswordAccountPolicy::Refused),
-        }
+    pub async fn create_organisation(
+        &self,
+        name: &str,
+        parent: &str,
+        policy: Option<SignInPolicy>,
+    ) -> Outcome<String> {
         let created = call!(
             self.services.organisation(&self.owner),
             OrganisationServiceClient::create_organisation,
             CreateOrganisationRequest {
-                display_name: format!("{policy:?}"),
-                sign_in_policy: Some(wanted)
+                display_name: name.to_owned(),
+                parent_id: parent.to_owned(),
+                sign_in_policy: policy
             }
         )?;
-        self.organisation = created.organisation.expect("an organisation").id;
-        self.truth.policy = policy;
+        Ok(created.organisation.expect("an organisation").id)
+    }
+
+    pub async fn create_organisation_with_mfa(&mut self) -> Outcome {
+        let mut policy = SignInPolicy::default();
+        policy.set_sign_in_factor(SignInFactor::Strong);
+        self.organisation = self.create_organisation("Vault", "", Some(policy)).await?;
         Ok(())
+    }
+
+    pub async fn require_sso(&mut self) -> Outcome {
+        let mut policy = SignInPolicy::default();
+        policy.set_password_accounts(PasswordAccountPolicy::Refused);
+        let organisation = Some(Organisation {
+            id: self.organisation.clone(),
+            sign_in_policy: Some(policy),
+            ..Default::default()
+        });
+        let update_mask =
+            Some(FieldMask { paths: vec!["sign_in_policy.password_accounts".to_owned()] });
+        call!(
+            self.services.organisation(&self.owner),
+            OrganisationServiceClient::update_organisation,
+            UpdateOrganisationRequest { organisation, update_mask }
+        )?;
+        self.truth.requires_sso = true;
+        Ok(())
+    }
+
+    /// Lets a person's group give a role in their team.
+    pub async fn map_group(&self, who: Person, provider: Provider) -> Outcome {
+        let group_mapping = Some(GroupMapping {
+            directory_id: self.directory(provider).id.clone(),
+            group_name: format!("{who:?}"),
+            organisation_id: self.teams[who as usize].clone(),
+            roles: vec!["admin".to_owned()],
+            ..Default::default()
+        });
+        call!(
+            self.services.organisation(&self.owner),
+            GroupMappingServiceClient::create_group_mapping,
+            CreateGroupMappingRequest { group_mapping }
+        )
+        .map(drop)
+    }
+
+    pub async fn add_member(&self, account: usize) -> Outcome {
+        call!(
+            self.services.organisation(&self.owner),
+            MembershipServiceClient::create_membership,
+            CreateMembershipRequest {
+                organisation_id: self.organisation.clone(),
+                user_id: self.truth.accounts[account].id.0.clone(),
+                roles: vec!["admin".to_owned()]
+            }
+        )
+        .map(drop)
     }
 
     pub async fn invite(&mut self, address: Address) -> Outcome {
@@ -45,8 +102,19 @@ impl World {
             InvitationServiceClient::create_invitation,
             CreateInvitationRequest { invitation }
         )?;
-        let invitation = self.deliver(created.invitation.expect("an invitation")).await;
-        self.truth.invitations.push(invitation);
+        let created = created.invitation.expect("an invitation");
+        let link = self.deliver(&created).await;
+        let account = self.truth.position_of(&created.invitee_id);
+        self.truth.invitations.push(truth::Invitation {
+            id: Random(created.id),
+            address,
+            account,
+            invitee: link.0,
+            link,
+            has_changed_hands: false,
+            is_closed: false,
+            is_pending: true,
+        });
         Ok(())
     }
 
@@ -57,8 +125,8 @@ impl World {
             InvitationServiceClient::reissue_invitation,
             ReissueInvitationRequest { id }
         )?;
-        self.truth.invitations[index] =
-            self.deliver(reissued.invitation.expect("an invitation")).await;
+        self.truth.invitations[index].link =
+            self.deliver(&reissued.invitation.expect("an invitation")).await;
         self.withdraw_link(index);
         Ok(())
     }
@@ -73,8 +141,8 @@ impl World {
         )?;
         let resent =
             call!(owner, InvitationServiceClient::get_invitation, GetInvitationRequest { id })?;
-        self.truth.invitations[index] =
-            self.deliver(resent.invitation.expect("an invitation")).await;
+        self.truth.invitations[index].link =
+            self.deliver(&resent.invitation.expect("an invitation")).await;
         self.withdraw_link(index);
         Ok(())
     }
@@ -93,27 +161,27 @@ impl World {
     /// A person accepts an invitation, with its link if they have it.
     pub async fn accept(&mut self, who: Person, index: usize) -> Outcome {
         let invitation = self.truth.invitations[index].clone();
-        let Random(link_token) =
-            invitation.link.filter(|_| invitation.invitee == who).unwrap_or_default();
+        let link_token = invitation.link_of(who);
         call!(
-            self.services.organisation(&self.truth.sessions[&who].token.0),
+            self.services.organisation(&self.truth.sessions[&who].tokens.0.access_token),
             InvitationServiceClient::accept_invitation,
             AcceptInvitationRequest { id: invitation.id.0, link_token }
         )?;
-        self.truth.judge_answer(who, index)?;
-        self.truth.judge_new_member(who)
+        self.truth.judge_answer(who, index)
     }
 
     pub async fn answer_invitations_of_others(&mut self, who: Person) -> Outcome {
         for index in 0..self.truth.invitations.len() {
             let invitation = self.truth.invitations[index].clone();
-            if !invitation.is_pending || self.truth.may_answer(who, index) {
+            // An excused answer would end the path, and hide what can follow this sign-in.
+            let is_forbidden =
+                matches!(self.truth.judge_answer(who, index), Err(Stop::Violation(_)));
+            if !invitation.is_pending || !is_forbidden {
                 continue;
             }
-            self.settle().await;
             succeeds(self.accept(who, index).await)?;
             let declined = call!(
-                self.services.organisation(&self.truth.sessions[&who].token.0),
+                self.services.organisation(&self.truth.sessions[&who].tokens.0.access_token),
                 InvitationServiceClient::decline_invitation,
                 DeclineInvitationRequest { id: invitation.id.0 }
             );
@@ -126,8 +194,11 @@ impl World {
 
     /// Asks for the permissions of each member who has left.
     pub async fn check_rights_of_leavers(&self) -> Outcome {
-        for account in
-            self.truth.accounts.iter().filter(|account| account.is_closed && account.is_member)
+        for account in self
+            .truth
+            .accounts
+            .iter()
+            .filter(|account| account.is_closed && account.shown.is_member)
         {
             let check = call!(
                 self.services.organisation(&self.owner),
@@ -144,7 +215,7 @@ impl World {
     }
 
     /// Gives the link to the reader of the mailbox.
-    async fn deliver(&mut self, invitation: Invitation) -> truth::Invitation {
+    async fn deliver(&self, invitation: &Invitation) -> (Person, Random) {
         let mail = call!(
             self.services.organisation(&self.services.mailer),
             InvitationServiceClient::get_invitation_mail,
@@ -154,15 +225,7 @@ impl World {
             }
         );
         let address = Address::parse(&invitation.email).expect("an address");
-        self.read_accounts().await;
-        truth::Invitation {
-            id: Random(invitation.id),
-            address,
-            account: self.truth.position_of(&invitation.invitee_id),
-            invitee: self.truth.reader_of(address).expect("a reader"),
-            link: Some(token_of(&mail.expect("an email").link)),
-            is_pending: true,
-        }
+        (self.truth.reader_of(address).expect("a reader"), token_of(&mail.expect("an email").link))
     }
 
     fn withdraw_link(&mut self, invitation: usize) {

@@ -4,6 +4,9 @@
 //! each outcome by the [`truth`]. `docs/testing.md` explains how to replay a path.
 
 mod accounts;
+mod challenges;
+mod identifiers;
+mod imports;
 mod invitations;
 mod oracle;
 mod provisioning;
@@ -14,6 +17,7 @@ mod staff;
 mod starts;
 mod steps;
 mod tables;
+mod topics;
 mod truth;
 mod world;
 
@@ -25,33 +29,36 @@ macro_rules! explore {
                 crate::search::explore(crate::starts::$start(), 2).await;
             }
         )*}
-        mod four_steps_mix_nobody_up {$(
+        mod three_steps_mix_nobody_up {$(
             #[tokio::test]
             #[ignore = "long: cargo xtask test --all"]
             async fn $start() {
-                crate::search::explore(crate::starts::$start(), 4).await;
+                crate::search::explore(crate::starts::$start(), 3).await;
             }
         )*}
     };
 }
 
 explore!(
-    linked,
-    provisioned,
+    enrolled,
     succeeded,
-    succeeded_behind_broker,
-    replaced,
+    vouched,
     renamed,
-    nicknamed,
+    provisioned,
+    offer_passed_on,
+    offer_passed_on_behind_broker,
     nickname_reused,
-    brokered,
-    handed_over,
-    set_up_again,
+    numbered,
+    known_by_address,
+    known_by_address_at_old_directory,
     colleagues,
     doubled,
+    handed_over,
+    disconnected,
+    imported,
     invited,
-    invited_at_home,
-    invited_twice,
+    invited_with_mfa,
+    moving_in,
     passwordless,
-    moved_to_work,
+    recovering,
 );

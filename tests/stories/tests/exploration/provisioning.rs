@@ -5,9 +5,10 @@ use serde_json::{Value, json};
 use stories::{Answer, ScimClient};
 
 use crate::{
-    oracle::{Outcome, Stop},
+    identifiers::Identifiers,
+    oracle::{Outcome, REUSED_USER, Stop},
     steps::Report,
-    truth::{Address, Identifiers, Person, Provider},
+    truth::{Address, Person, Provider, Random, Record},
     world::{World, call, trace},
 };
 
@@ -17,6 +18,7 @@ enum Quirk {
     None,
     /// The `externalId` is in upper case.
     Capitals,
+    /// The record has this `userName`, and no name.
     UserName(Address),
     FurtherEmail(Address),
 }
@@ -56,28 +58,22 @@ impl World {
     }
 
     pub async fn send(&mut self, who: Person, provider: Provider) -> Outcome {
-        let known = self.truth.user(who, provider).scim_id;
-        self.write(who, provider, known, Quirk::None).await
+        self.write(who, provider, Quirk::None).await
     }
 
     pub async fn send_with_user_name(&mut self, who: Person, user_name: Address) -> Outcome {
         let provider = self.truth.owner_of(user_name).expect("a work address");
-        self.write(who, provider, None, Quirk::UserName(user_name)).await
+        self.write(who, provider, Quirk::UserName(user_name)).await
     }
 
     pub async fn dismiss_with_alias(&mut self, who: Person, alias: Address) -> Outcome {
         let provider = self.truth.owner_of(alias).expect("a work address");
         self.truth.dismiss(who, provider);
-        let known = self.truth.user(who, provider).scim_id;
-        let outcome = self.write(who, provider, known, Quirk::FurtherEmail(alias)).await;
-        for account in &mut self.truth.accounts {
-            account.is_closed |= account.shown.address == Some(alias);
-        }
-        outcome
+        self.write(who, provider, Quirk::FurtherEmail(alias)).await
     }
 
     pub async fn send_in_capitals(&mut self, who: Person, provider: Provider) -> Outcome {
-        self.write(who, provider, None, Quirk::Capitals).await
+        self.write(who, provider, Quirk::Capitals).await
     }
 
     pub async fn send_by_name(&mut self, who: Person, provider: Provider) -> Outcome {
@@ -85,43 +81,56 @@ impl World {
         let found = self
             .scim(provider, "GET", &format!("/Users?filter=userName%20eq%20%22{name}%22"), None)
             .await?;
-        let found =
-            self.truth.position_of(found.body["Resources"][0]["id"].as_str().ok_or(Stop::Refused)?);
-        let outcome = self.write(who, provider, Some(found), Quirk::None).await;
-        let is_active = self.truth.user(who, provider).is_active;
-        // A former provider has no say about the account.
-        let has_say = !self.truth.is_foreign(&self.truth.accounts[found], provider);
-        let account = &mut self.truth.accounts[found];
-        account.is_contested |=
-            outcome == Err(Stop::Refused) && is_active && has_say && account.holder != Some(who);
+        let found = &found.body["Resources"][0];
+        let id = found["id"].as_str().ok_or(Stop::Refused)?;
+        if found["active"] == true && self.truth.identifiers == Identifiers::Nicknames {
+            // This request looks exactly like a change of the colleague's name.
+            return Err(REUSED_USER);
+        }
+        self.change_group(who.colleague(), provider, "remove", id).await?;
+        let colleague = self.truth.user(who.colleague(), provider);
+        colleague.scim_id = None;
+        colleague.account = None;
+        colleague.record = None;
+        self.truth.user(who, provider).scim_id = Some(Random(id.to_owned()));
+        let outcome = self.write(who, provider, Quirk::None).await;
+        if outcome.is_ok() {
+            self.change_group(who, provider, "add", id).await?;
+        }
         outcome
     }
 
     pub async fn send_delete(&mut self, who: Person, provider: Provider) -> Outcome {
         let before = self.truth.clone();
-        let account = self.truth.user(who, provider).scim_id.take().expect("a SCIM user");
-        let path = format!("/Users/{}", self.truth.accounts[account].id.0);
+        let user = self.truth.user(who, provider).clone();
+        let path = format!("/Users/{}", user.scim_id.expect("a SCIM user").0);
         let answer = self.scim(provider, "DELETE", &path, None).await?;
         self.settle().await;
-        let deleted = (answer.status == 204).then_some(account);
-        self.truth.judge_scim(&before, who, provider, deleted, false)
+        self.truth.judge_reach(&before, provider)?;
+        if let Some(record) = user.record.filter(|_| answer.status != 404) {
+            let record = Record { user_name: None, is_active: false, ..record };
+            if answer.status != 204 {
+                return self.truth.judge_refusal(who, provider, record, answer.status);
+            }
+            self.truth.note_report(&before, who, provider, record);
+        }
+        self.truth.user(who, provider).scim_id = None;
+        Ok(())
     }
 
-    /// Changes a SCIM user in the provider's way, or creates one if Usher has none.
-    async fn write(
-        &mut self,
-        who: Person,
-        provider: Provider,
-        known: Option<usize>,
-        quirk: Quirk,
-    ) -> Outcome {
+    /// Changes a SCIM user in the provider's way. If Usher has none, creates one, and adds it to the person's group.
+    async fn write(&mut self, who: Person, provider: Provider, quirk: Quirk) -> Outcome {
         let before = self.truth.clone();
-        self.truth.user(who, provider).is_address_sent = true;
-        let user = *self.truth.user(who, provider);
-        let external_id = self.truth.external_id(who, provider);
-        let mut record = json!({
+        let user = self.truth.user(who, provider).clone();
+        let mut record = Record {
+            address: user.address,
+            alias: None,
+            user_name: before.identifiers.has_address_as_user_name().then_some(user.address),
+            is_active: user.is_active,
+        };
+        let external_id = before.external_id(who, provider);
+        let mut body = json!({
             "schemas": [ScimClient::USER],
-            "userName": user.address.email(),
             "externalId": external_id,
             "displayName": format!("{who:?}"),
             "emails": [{ "value": user.address.email(), "primary": true }],
@@ -129,39 +138,89 @@ impl World {
         });
         match quirk {
             Quirk::None => {}
-            Quirk::Capitals => record["externalId"] = external_id.to_uppercase().into(),
+            Quirk::Capitals => body["externalId"] = external_id.to_uppercase().into(),
             Quirk::FurtherEmail(address) => {
-                record["emails"] = json!([record["emails"][0], { "value": address.email() }]);
+                record.alias = Some(address);
+                body["emails"] = json!([body["emails"][0], { "value": address.email() }]);
             }
-            Quirk::UserName(address) => record["userName"] = address.email().into(),
+            Quirk::UserName(address) => {
+                record.user_name = Some(address);
+                body["displayName"] = Value::Null;
+            }
         }
-        let mut answer = Answer { status: 404, body: Value::Null };
-        if let Some(account) = known {
-            let path = format!("/Users/{}", self.truth.accounts[account].id.0);
-            answer = match self.truth.identifiers {
-                Identifiers::Okta | Identifiers::Uuids | Identifiers::Broker => {
-                    self.scim(provider, "PUT", &path, Some(&record)).await?
-                }
-                Identifiers::Entra | Identifiers::Nicknames => {
-                    let replace =
-                        |name| json!({ "op": "Replace", "path": name, "value": record[name] });
-                    let names = ["userName", "externalId", "displayName", "emails", "active"];
-                    let patch = json!({ "Operations": names.map(replace) });
-                    self.scim(provider, "PATCH", &path, Some(&patch)).await?
-                }
-            };
-        }
-        let is_update = answer.status != 404;
-        if !is_update {
-            self.truth.user(who, provider).scim_id = None;
-            answer = self.scim(provider, "POST", "/Users", Some(&record)).await?;
+        body["userName"] = record.user_name.map_or(format!("{who:?}"), Address::email).into();
+
+        let mut answer = match user.scim_id {
+            Some(Random(id)) => self.update(who, provider, &id, &body).await?,
+            None => Answer { status: 404, body: Value::Null },
+        };
+        if answer.status == 404 {
+            answer = self.scim(provider, "POST", "/Users", Some(&body)).await?;
+            let id = answer.body["id"].as_str();
+            let user = self.truth.user(who, provider);
+            user.scim_id = id.map(|id| Random(id.to_owned()));
+            user.record = None;
+            user.first_address = Some(record.address);
+            if let Some(id) = id {
+                self.settle().await;
+                self.change_group(who, provider, "add", id).await?;
+            }
         }
         self.settle().await;
-        let account = answer.body["id"].as_str().map(|id| self.truth.position_of(id));
-        if account.is_some() {
-            self.truth.user(who, provider).scim_id = account;
+        self.truth.judge_reach(&before, provider)?;
+        let Some(id) = answer.body["id"].as_str() else {
+            return self.truth.judge_refusal(who, provider, record, answer.status);
+        };
+        self.truth.user(who, provider).account = Some(self.truth.position_of(id));
+        self.truth.note_report(&before, who, provider, record);
+        Ok(())
+    }
+
+    async fn update(
+        &mut self,
+        who: Person,
+        provider: Provider,
+        id: &str,
+        body: &Value,
+    ) -> Outcome<Answer> {
+        let path = format!("/Users/{id}");
+        let patch = |names: &[&str]| {
+            let replace =
+                |name: &&str| json!({ "op": "Replace", "path": name, "value": body[name] });
+            json!({ "Operations": Vec::from_iter(names.iter().map(replace)) })
+        };
+        let all = patch(&["userName", "externalId", "displayName", "emails", "active"]);
+        match self.truth.identifiers {
+            Identifiers::Entra => self.scim(provider, "PATCH", &path, Some(&all)).await,
+            Identifiers::Nicknames => {
+                // This provider activates a user before it says who they are.
+                if body["active"] == true {
+                    let answer =
+                        self.scim(provider, "PATCH", &path, Some(&patch(&["active"]))).await?;
+                    if let Some(record) = &mut self.truth.user(who, provider).record {
+                        record.is_active |= answer.status == 200;
+                    }
+                }
+                self.scim(provider, "PATCH", &path, Some(&all)).await
+            }
+            _ => self.scim(provider, "PUT", &path, Some(body)).await,
         }
-        self.truth.judge_scim(&before, who, provider, account, is_update)
+    }
+
+    /// Creates the group of which this person is the only true member, and returns its `id`.
+    pub async fn create_group(&self, who: Person, provider: Provider) -> Outcome<String> {
+        let group = json!({ "displayName": format!("{who:?}") });
+        let created = self.scim(provider, "POST", "/Groups", Some(&group)).await?;
+        Ok(created.body["id"].as_str().expect("a group").to_owned())
+    }
+
+    async fn change_group(&self, who: Person, provider: Provider, op: &str, id: &str) -> Outcome {
+        let path = format!("/Groups/{}", self.directory(provider).groups[who as usize]);
+        let patch =
+            json!({ "Operations": [{ "op": op, "path": "members", "value": [{ "value": id }] }] });
+        let answer = self.scim(provider, "PATCH", &path, Some(&patch)).await?;
+        assert_eq!(answer.status, 204, "{}", answer.body);
+        Ok(())
     }
 
     async fn scim(

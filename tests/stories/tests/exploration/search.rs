@@ -12,7 +12,8 @@ use futures::FutureExt as _;
 use crate::{
     oracle::{Outcome, Stop},
     starts::Start,
-    steps::{Step, Topic, Way, ways},
+    steps::{Step, Way},
+    topics::{Topic, ways},
     truth::PEOPLE,
     world::{State, World},
 };
@@ -107,7 +108,6 @@ impl Search {
     }
 
     async fn enqueue(&mut self, path: Vec<Step>) {
-        self.world.settle().await;
         if self.seen.insert(self.world.fingerprint().await) {
             self.queue.push_back((path, self.world.save().await));
         }
@@ -124,7 +124,6 @@ impl Search {
             let step = *step.unwrap_or_else(|| panic!("{name} is not among {steps:?}"));
             path.push(step);
             let outcome = self.world.take(step).await;
-            self.world.settle().await;
             self.note(&path, outcome);
         }
         println!("Every way in from there:");
@@ -146,10 +145,12 @@ impl Search {
 
     fn note(&mut self, path: &[Step], outcome: Outcome) {
         if let Some(step) = path.last().filter(|_| self.is_replay) {
-            let accounts = self.world.truth.accounts.iter();
-            let accounts = accounts
-                .map(|account| (account.holder, account.shown.address, &account.shown.status));
-            println!("{step:?}: {outcome:?} {:?}", Vec::from_iter(accounts));
+            println!("{step:?}: {outcome:?}");
+            for (index, account) in self.world.truth.accounts.iter().enumerate() {
+                if account.shown.status.is_some() {
+                    println!("    account {index} of {:?}: {:?}", account.holder, account.shown);
+                }
+            }
         }
         match outcome {
             Ok(()) | Err(Stop::Refused) => {}

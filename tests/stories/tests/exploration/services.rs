@@ -46,9 +46,9 @@ pub struct Services {
     pub organisation_tables: Tables,
     /// The token with which a mailer reads the contents of emails.
     pub mailer: String,
+    pub folder: TempDir,
     peers: Peers,
     clock: ManualClock,
-    _folder: TempDir,
 }
 
 pub struct Snapshot {
@@ -80,8 +80,8 @@ impl Services {
             .expect("settings")
             .settings;
         let clock = stories::stopped_clock();
-        let mut infra =
-            Infra::open(settings, Clock::Manual(clock.clone()), "test").expect("infrastructure");
+        let mut infra = Infra::open(settings, Clock::Manual(clock.clone()), usher::VERSION)
+            .expect("infrastructure");
         infra.in_process = Some(InProcess::default());
         let mut modules = all_in_one::identity_and_organisation(&infra).await.expect("services");
         // A reissue asks for suppressed addresses, and would wait for a service that is missing.
@@ -109,14 +109,14 @@ impl Services {
         Self {
             identity_tables: Tables::open(url, "identity", |table| !HISTORY.contains(&table)).await,
             organisation_tables: Tables::open(url, "organisation", |table| {
-                ["invitations", "memberships"].contains(&table)
+                ["group_members", "invitations", "memberships"].contains(&table)
             })
             .await,
             mailer: infra.signer().sign(mailer, infra.clock.now()).expect("a token"),
             peers: infra.peers("gateway").expect("connections"),
             infra,
             clock,
-            _folder: folder,
+            folder,
         }
     }
 
@@ -185,6 +185,11 @@ impl Services {
             .counters()
             .clear(&format!("usher:{limit}:{}:pause", hashed(subject)))
             .await;
+    }
+
+    pub async fn allow_password(&self, email: &str) {
+        self.end_lockout("attempts", email).await;
+        self.end_lockout("attempts", &format!("{email} from 127.0.0.1")).await;
     }
 
     pub async fn save(&self) -> Snapshot {

@@ -1,4 +1,4 @@
-//! The ways into an account, and the challenges on them.
+//! The ways into an account.
 
 use api::identity::v1::{
     answer_factor_challenge_request::Answer, begin_directory_sign_in_request::Person as Hint,
@@ -9,12 +9,12 @@ use api::identity::v1::{
 };
 use serde_json::json;
 use stories::PASSWORD;
-use testkit::{Authenticator, Signature};
+use testkit::Signature;
 use tonic_types::StatusExt as _;
 
 use crate::{
+    identifiers::Identifiers,
     oracle::{Outcome, Stop},
-    services::ORIGIN,
     steps::Way,
     truth::{Address, Attempt, Person, Provider, Random, Session},
     world::{World, call, outcome, trace},
@@ -29,13 +29,13 @@ enum Progress {
 
 struct NewSession {
     account_id: String,
-    token: String,
+    tokens: SessionTokens,
 }
 
 impl NewSession {
     fn of(user: Option<User>, tokens: Option<SessionTokens>) -> Outcome<Self> {
         let (user, tokens) = user.zip(tokens).ok_or(Stop::Refused)?;
-        Ok(Self { account_id: user.id, token: tokens.access_token })
+        Ok(Self { account_id: user.id, tokens })
     }
 }
 
@@ -71,17 +71,39 @@ impl World {
         Ok(())
     }
 
+    /// A person who has forgotten their own ways in says so.
+    pub async fn begin_without_proof(&mut self, who: Person, provider: Provider) -> Outcome {
+        match self.begin(who, Way::Sso(provider)).await? {
+            (attempt, Some(session)) => self.admit(who, &attempt, session).await,
+            (attempt, None) => {
+                self.answer(&attempt.challenge.0, Answer::CannotProve(true)).await.map(drop)
+            }
+        }
+    }
+
     async fn admit(&mut self, who: Person, attempt: &Attempt, session: NewSession) -> Outcome {
         let account = self.truth.position_of(&session.account_id);
         self.truth.judge_sign_in(who, attempt, account)?;
         let provider = attempt.way.provider();
         self.truth
             .sessions
-            .insert(who, Session { token: Random(session.token), account, provider });
+            .insert(who, Session { tokens: Random(session.tokens), account, provider });
+        self.settle().await;
+        self.truth.judge_accounts(Some(attempt))?;
         self.answer_invitations_of_others(who).await
     }
 
     async fn use_old_session(&mut self, who: Person) -> Outcome {
+        // A stricter policy ends a session when its short-lived access token is renewed.
+        if self.truth.requires_sso {
+            let Random(tokens) = &mut self.truth.sessions.get_mut(&who).expect("a session").tokens;
+            let refreshed = call!(
+                self.services.anonymous(),
+                SessionServiceClient::refresh_session,
+                RefreshSessionRequest { refresh_token: tokens.refresh_token.clone() }
+            )?;
+            *tokens = refreshed.tokens.expect("tokens");
+        }
         call!(self.signed_in(who), SessionServiceClient::check_session, CheckSessionRequest {})?;
         let Session { account, provider, .. } = self.truth.sessions[&who];
         self.truth.judge_session(account, provider)?;
@@ -89,8 +111,8 @@ impl World {
     }
 
     async fn begin(&mut self, who: Person, way: Way) -> Outcome<(Attempt, Option<NewSession>)> {
-        let link = way.invitation().and_then(|index| self.truth.invitations[index].link.clone());
-        let Random(mut link) = link.unwrap_or_default();
+        let invitation = way.invitation().map(|index| self.truth.invitations[index].clone());
+        let mut link = invitation.as_ref().map_or_else(String::new, |sent| sent.link_of(who));
         let progress = match way {
             Way::Sso(provider) | Way::SsoAsLeaver(provider) => {
                 let typed = format!("anybody@{}", self.directory(provider).domain);
@@ -116,9 +138,14 @@ impl World {
             Way::Passkey(account) => {
                 Progress::Challenge(self.use_passkey(account, "", false).await?.token)
             }
-            Way::Reset(_) | Way::JoinByPassword(_) | Way::JoinByPasskey(_) => {
+            Way::Reset(_)
+            | Way::ResetByStaff(_)
+            | Way::JoinByPassword(_)
+            | Way::JoinByPasskey(_) => {
                 if let Way::Reset(address) = way {
                     link = self.request_reset(who, address).await?;
+                } else if let Way::ResetByStaff(account) = way {
+                    link = self.send_reset(who, account).await?;
                 }
                 let begun = call!(
                     self.services.anonymous(),
@@ -132,14 +159,17 @@ impl World {
             }
             Way::OldSession | Way::Finish => unreachable!("it has begun already"),
         };
-        let address = way.provider().and_then(|provider| self.truth.address_at(who, provider));
+        let address = match way {
+            Way::Reset(address) => Some(address),
+            Way::Sso(provider) | Way::Connect(provider) => self.truth.address_at(who, provider),
+            _ => invitation.map(|invitation| invitation.address),
+        };
         let attempt = Attempt {
             way,
             address,
             challenge: Random::default(),
             link: Random(link),
             is_withdrawn: false,
-            is_overtaken: false,
         };
         Ok(match progress {
             Progress::SignedIn(session) => (attempt, Some(session)),
@@ -156,7 +186,7 @@ impl World {
         let peer = self.services.anonymous();
         let password = if let Way::JoinByPasskey(_) = way { "" } else { PASSWORD }.to_owned();
         match way {
-            Way::Reset(_) => {
+            Way::Reset(_) | Way::ResetByStaff(_) => {
                 let done = call!(
                     peer,
                     ChallengeServiceClient::reset_password,
@@ -195,78 +225,9 @@ impl World {
         }
     }
 
-    /// Answers each step with the person's own password, passkey or mailbox.
-    pub async fn answer_challenge(&mut self, who: Person, token: &str) -> Outcome {
-        let found = call!(
-            self.services.anonymous(),
-            FactorServiceClient::get_factor_challenge,
-            GetFactorChallengeRequest { challenge_token: token.to_owned() }
-        )?;
-        let mut challenge = found.challenge.expect("a challenge");
-        let account = self.truth.position_of(&challenge.user_id);
-        let is_own = self.truth.accounts[account].holder == Some(who);
-        loop {
-            challenge = match challenge.step() {
-                FactorStep::Done => return Ok(()),
-                FactorStep::SetUp => self.use_passkey(account, token, true).await?,
-                FactorStep::Strong if is_own => self.use_passkey(account, token, false).await?,
-                FactorStep::Password if is_own => {
-                    self.answer(token, Answer::Password(PASSWORD.to_owned())).await?
-                }
-                FactorStep::Code => {
-                    call!(
-                        self.services.anonymous(),
-                        FactorServiceClient::send_factor_code,
-                        SendFactorCodeRequest { challenge_token: token.to_owned() }
-                    )?;
-                    self.settle().await;
-                    let code = self.open_mail(who, AccountMail::SignInCode)?;
-                    self.answer(token, Answer::Code(code)).await?
-                }
-                _ => return Err(Stop::Refused),
-            };
-        }
-    }
-
-    async fn answer(&self, token: &str, answer: Answer) -> Outcome<FactorChallenge> {
-        let answered = call!(
-            self.services.anonymous(),
-            FactorServiceClient::answer_factor_challenge,
-            AnswerFactorChallengeRequest {
-                challenge_token: token.to_owned(),
-                answer: Some(answer)
-            }
-        )?;
-        Ok(answered.challenge.expect("a challenge"))
-    }
-
-    /// Registers or shows the one passkey of an account.
-    async fn use_passkey(
-        &mut self,
-        account: usize,
-        token: &str,
-        registers: bool,
-    ) -> Outcome<FactorChallenge> {
-        let prepared = call!(
-            self.services.anonymous(),
-            FactorServiceClient::prepare_passkey,
-            PreparePasskeyRequest { challenge_token: token.to_owned() }
-        )?;
-        let options = serde_json::from_str(&prepared.options).expect("options");
-        let stored = &mut self.truth.accounts[account].passkey;
-        let Random((key, user)) = stored
-            .get_or_insert_with(|| Random((Authenticator::new(ORIGIN).private_key, json!(null))));
-        let mut passkey = Authenticator::with_key(ORIGIN, key.clone());
-        passkey.user = user.take();
-        let credential = if registers { passkey.create(&options) } else { passkey.get(&options) };
-        *user = passkey.user;
-        self.answer(&prepared.challenge_token, Answer::Passkey(credential)).await
-    }
-
     async fn use_password(&self, address: Address) -> Outcome<Progress> {
         let email = address.email();
-        self.services.end_lockout("attempts", &email).await;
-        self.services.end_lockout("attempts", &format!("{email} from 127.0.0.1")).await;
+        self.services.allow_password(&email).await;
         let request =
             CreateSessionRequest { email, password: PASSWORD.to_owned(), device: browser() };
         let answer =
@@ -331,10 +292,9 @@ impl World {
             }
         )?;
         trace(format_args!("SSO of {who:?} at {provider:?}, failure: {:?}", done.failure()));
-        assert!(!matches!(
-            done.failure(),
-            DirectoryFailure::Unavailable | DirectoryFailure::AnswerInvalid
-        ));
+        let is_invalid = done.failure() == DirectoryFailure::AnswerInvalid;
+        assert!(!is_invalid || self.truth.identifiers == Identifiers::Addresses);
+        assert_ne!(done.failure(), DirectoryFailure::Unavailable);
         Progress::of(done.user, done.tokens, done.challenge_token)
     }
 

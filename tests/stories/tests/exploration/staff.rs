@@ -1,4 +1,4 @@
-//! The platform owner's work on directories, conflicts and accounts.
+//! The platform owner's work on directories, conflicts and accounts. They know who is who, and act on it.
 
 use api::identity::v1::{
     directory_service_client::DirectoryServiceClient, user_service_client::UserServiceClient, *,
@@ -8,7 +8,7 @@ use service::Peer;
 
 use crate::{
     oracle::{Outcome, Stop, succeeds},
-    steps::Way,
+    steps::{Step, Way},
     truth::{Address, PEOPLE, PROVIDERS, Person, Provider},
     world::{World, call, trace},
 };
@@ -30,12 +30,23 @@ impl World {
         }
         self.truth.domain_owner = provider;
         self.truth.is_domain_removed = false;
+        self.truth.is_domain_released = false;
         Ok(())
     }
 
     pub async fn remove_domain(&mut self) -> Outcome {
         self.set_domains(self.truth.domain_owner, &[]).await?;
         self.truth.is_domain_removed = true;
+        Ok(())
+    }
+
+    pub async fn release_domain(&mut self) -> Outcome {
+        call!(
+            self.as_owner(),
+            DirectoryServiceClient::release_work_domain,
+            ReleaseWorkDomainRequest { domain: "staff.example".to_owned() }
+        )?;
+        self.truth.is_domain_released = true;
         Ok(())
     }
 
@@ -61,34 +72,92 @@ impl World {
             DeleteDirectoryRequest { id }
         )?;
         self.truth.deleted_directories.insert(provider);
-        for account in &mut self.truth.accounts {
-            account.had_directory |= [account.link, account.provisioner].contains(&Some(provider));
-            account.link.take_if(|link| *link == provider);
-            account.records.remove(&provider);
-            account.provisioner.take_if(|last| *last == provider);
-            account.needs_resume |= account.deactivated_by.take_if(|by| *by == provider).is_some();
-        }
         Ok(())
     }
 
-    pub async fn separate(&mut self, account: usize) -> Outcome {
+    pub async fn separate(&self, account: usize) -> Outcome {
         let user_id = self.truth.accounts[account].id.0.clone();
         call!(
             self.as_owner(),
             DirectoryServiceClient::remove_directory_identity,
             RemoveDirectoryIdentityRequest { user_id }
+        )
+        .map(drop)
+    }
+
+    pub async fn suspend(&mut self, index: usize) -> Outcome {
+        let id = self.truth.accounts[index].id.0.clone();
+        call!(self.as_owner(), UserServiceClient::suspend_user, SuspendUserRequest { id })?;
+        self.truth.accounts[index].holder = self.truth.person_of(index);
+        self.truth.accounts[index].is_suspended = true;
+        Ok(())
+    }
+
+    pub async fn resume(&mut self, index: usize) -> Outcome {
+        let id = self.truth.accounts[index].id.0.clone();
+        call!(self.as_owner(), UserServiceClient::resume_user, ResumeUserRequest { id })?;
+        self.truth.accounts[index].is_suspended = false;
+        Ok(())
+    }
+
+    /// Sends a password reset to the holder, or to a person whom a conflict shows at the account's address.
+    pub async fn send_reset(&mut self, who: Person, index: usize) -> Outcome<String> {
+        let account = self.truth.accounts[index].clone();
+        let id = account.id.0;
+        let is_named = self
+            .conflicts()
+            .await
+            .into_iter()
+            .any(|(_, conflict)| conflict.account.is_some_and(|account| account.id == id));
+        if account.holder != Some(who) && !is_named {
+            return Err(Stop::Refused);
+        }
+        let email = account.shown.address.expect("an address").email();
+        self.services.end_lockout("messages", "127.0.0.1").await;
+        self.services.end_lockout("attempts", &format!("Password to {email}")).await;
+        call!(
+            self.as_owner(),
+            UserServiceClient::send_password_reset,
+            SendPasswordResetRequest { id }
         )?;
-        let directory = self.truth.accounts[account]
-            .shown
-            .address
-            .and_then(|address| self.truth.directory_of(address));
-        let account = &mut self.truth.accounts[account];
-        account.had_directory |= account.link.is_some() || account.provisioner.is_some();
-        account.link = None;
-        account.records.retain(|provider| Some(*provider) == directory);
-        account.provisioner.take_if(|last| Some(*last) != directory);
-        account.needs_resume |=
-            account.deactivated_by.take_if(|by| Some(*by) != directory).is_some();
+        self.settle().await;
+        self.open_mail(who, AccountMail::PasswordReset)
+    }
+
+    /// Vouches for an account, unless the list shows that somebody else than its holder wants it.
+    pub async fn vouch(&mut self, index: usize) -> Outcome {
+        let account = self.truth.accounts[index].clone();
+        let provider = self.truth.directory_at(&account).expect("a directory");
+        let directory_id = self.directory(provider).id.clone();
+        let listed = call!(
+            self.as_owner(),
+            DirectoryServiceClient::list_vouchable_accounts,
+            ListVouchableAccountsRequest { directory_id: directory_id.clone(), show_bound: true }
+        )?;
+        let mut rows = listed.accounts.into_iter();
+        let row = rows
+            .find(|row| row.account.as_ref().is_some_and(|listed| listed.id == account.id.0))
+            .ok_or(Stop::Refused)?;
+        let is_holder = |claim: &AccountClaim| {
+            Some(self.claimant(provider, &claim.display_name, &claim.external_id)) == account.holder
+        };
+        if !row.sign_in.iter().chain(&row.scim_user).all(is_holder) {
+            return Err(Stop::Refused);
+        }
+        let vouches = vec![Vouch { user_id: account.id.0, etag: row.etag }];
+        let vouched = call!(
+            self.as_owner(),
+            DirectoryServiceClient::vouch_for_accounts,
+            VouchForAccountsRequest { directory_id, vouches }
+        )?;
+        assert!(vouched.skipped_user_ids.is_empty());
+        let needs_address = row.scim_user.is_none() || !self.truth.identifiers.must_be_equal();
+        self.truth.accounts[index].is_open_to_sso = row.sign_in.is_none() && needs_address;
+        self.truth.accounts[index].is_open_to_scim =
+            row.sign_in.is_none() && row.scim_user.is_none();
+        if let Some(claim) = row.sign_in {
+            self.truth.note_subject(index, Address::parse(&claim.email));
+        }
         Ok(())
     }
 
@@ -129,29 +198,29 @@ impl World {
         conflicts
     }
 
-    /// Decides a conflict truthfully. If it shows two accounts of one person that cannot be joined, one is erased.
+    /// Decides a conflict. If it shows two accounts of one person that cannot be joined, one is erased.
     pub async fn decide(&mut self, position: usize) -> Outcome {
         let (provider, conflict) =
             self.conflicts().await.into_iter().nth(position).ok_or(Stop::Refused)?;
-        let who = PEOPLE
-            .into_iter()
-            .find(|who| format!("{who:?}") == conflict.display_name)
-            .expect("a person");
         let index = self.truth.position_of(&conflict.account.as_ref().expect("an account").id);
-        let account = &self.truth.accounts[index];
-        let holder = account
-            .holder
-            .or(account.shown.address.and_then(|address| self.truth.reader_of(address)));
-        let is_same = holder == Some(who);
+        let holder = self.truth.person_of(index);
+        let is_claim = conflict.kind() == DirectoryConflictKind::Successor;
+        let is_same = match is_claim {
+            true => {
+                holder
+                    == Some(self.claimant(provider, &conflict.display_name, &conflict.external_id))
+            }
+            false => holder.is_none_or(|holder| self.truth.address_at(holder, provider).is_none()),
+        };
         trace(format_args!(
-            "conflict {:?} of {who:?} with account {index} of {holder:?}",
-            conflict.kind()
+            "conflict {:?} of {} with account {index} of {holder:?}, same: {is_same}",
+            conflict.kind(),
+            conflict.display_name
         ));
-        if let Some(own) = conflict.own_account.filter(|_| is_same && !conflict.can_be_same) {
-            let is_provisioned = self.truth.users.values().any(|user| user.scim_id == Some(index));
-            return self
-                .erase(if is_provisioned { self.truth.position_of(&own.id) } else { index })
-                .await;
+        let own = conflict.own_account.map(|own| self.truth.position_of(&own.id));
+        let has_two = own.is_some_and(|own| self.truth.accounts[own].holder.is_some());
+        if is_same && !conflict.can_be_same && has_two {
+            return self.erase(index).await;
         }
         let decision =
             if is_same { ConflictDecision::SamePerson } else { ConflictDecision::DifferentPerson };
@@ -160,58 +229,57 @@ impl World {
             DirectoryServiceClient::resolve_directory_conflict,
             ResolveDirectoryConflictRequest { id: conflict.id, decision: decision.into() }
         )?;
-        self.read_accounts().await;
-        let account = &mut self.truth.accounts[index];
-        // The preview tells the owner to resume a leaver whom no directory provisions any more.
-        let is_orphan = conflict.account.is_some_and(|listed| listed.provisioned_by_id.is_empty());
-        account.needs_resume |=
-            is_same && is_orphan && !conflict.is_inactive && account.shown.is("suspended");
-        if !is_same && account.shown.address.is_none() {
-            account.needs_resume = true;
-            account.retired_by = Some(provider);
-            // Its SCIM user is gone, as the provider learns with its next request.
-            for ((_, sender), user) in &mut self.truth.users {
-                user.scim_id.take_if(|known| *known == index && *sender == provider);
-            }
+        if is_claim && is_same && conflict.is_sso {
+            self.truth.note_subject(index, Address::parse(&conflict.email));
         }
+        self.truth.accounts[index].is_open_to_sso |=
+            is_claim && is_same && !conflict.is_sso && !self.truth.identifiers.must_be_equal();
         Ok(())
+    }
+
+    /// Returns the person whom a provider has sent under this name or, without a name, under this `externalId`.
+    fn claimant(&self, provider: Provider, name: &str, external_id: &str) -> Person {
+        let has_id = |who: &Person| {
+            self.truth.users.contains_key(&(*who, provider))
+                && self.truth.external_id(*who, provider) == external_id
+        };
+        Person::parse(name).or_else(|| PEOPLE.into_iter().find(has_id)).expect("a person")
     }
 
     /// Does what the manual advises for an employee whom SSO refuses, until they are in or nothing changes any more.
     pub async fn help_in(&mut self, who: Person, provider: Provider) -> Outcome {
         let mut seen = Vec::new();
         loop {
-            let colleagues = PEOPLE.into_iter().filter(|other| *other != who);
-            for person in colleagues.chain([who]) {
-                // A provider sends a leaver only once.
-                if self
-                    .truth
-                    .users
-                    .get(&(person, provider))
-                    .is_some_and(|user| user.is_active || seen.is_empty())
-                {
-                    succeeds(self.send(person, provider).await)?;
+            // A leaver's user must go, because it may have the `userName` that the employee needs.
+            let colleague = who.colleague();
+            match self.truth.users.get(&(colleague, provider)).cloned() {
+                Some(user) if user.is_active => {
+                    self.attempt(Step::Send(colleague, provider)).await?
                 }
+                Some(user) if user.scim_id.is_some() => {
+                    self.attempt(Step::SendDelete(colleague, provider)).await?
+                }
+                _ => false,
+            };
+            self.attempt(Step::Send(who, provider)).await?;
+            // Many paths differ only in the changes that SCIM had not sent yet.
+            if seen.is_empty() && !self.helped.insert((self.fingerprint().await, who, provider)) {
+                return Ok(());
             }
-            if succeeds(self.enter(who, Way::Sso(provider)).await)? {
+            if self.attempt(Step::Enter(who, Way::Sso(provider))).await? {
                 return Ok(());
             }
             for position in (0..self.conflicts().await.len()).rev() {
-                succeeds(self.decide(position).await)?;
+                self.attempt(Step::Decide(position)).await?;
             }
             for (index, account) in self.truth.accounts.clone().into_iter().enumerate() {
                 if account.shown.disputing_address.is_some() {
-                    succeeds(self.decide_dispute(index).await)?;
+                    self.attempt(Step::DecideDispute(index)).await?;
                 }
-                if account.needs_resume && account.holder == Some(who) {
-                    succeeds(call!(
-                        self.as_owner(),
-                        UserServiceClient::resume_user,
-                        ResumeUserRequest { id: account.id.0 }
-                    ))?;
+                if account.shown.is("suspended") && self.truth.person_of(index) == Some(who) {
+                    self.attempt(Step::Resume(index)).await?;
                 }
             }
-            self.settle().await;
             let state = self.fingerprint().await;
             if !self.truth.is_rightful(who, provider) {
                 return Ok(());
@@ -222,6 +290,13 @@ impl World {
             }
             seen.push(state);
         }
+    }
+
+    /// Takes a step, and returns false if Usher refuses it.
+    async fn attempt(&mut self, step: Step) -> Outcome<bool> {
+        let outcome = Box::pin(self.take(step)).await;
+        trace(format_args!("to help, {step:?}: {outcome:?}"));
+        succeeds(outcome)
     }
 
     fn as_owner(&self) -> Peer {

@@ -1,8 +1,11 @@
 //! The prepared states from which the search begins.
 
 use crate::{
-    steps::{Report::*, Step, Step::*, Topic, Topic::*, Way::*},
-    truth::{Address::*, Identifiers, Person::*, Policy::*, Provider::*},
+    identifiers::Identifiers,
+    imports::Credentials,
+    steps::{Report::*, Step, Step::*, Way::*},
+    topics::{Topic, Topic::*},
+    truth::{Address::*, Person::*, Provider::*},
 };
 
 pub struct Start {
@@ -12,217 +15,153 @@ pub struct Start {
     pub topics: &'static [Topic],
 }
 
-/// Ann uses SSO, and SCIM has never sent her.
-pub fn linked() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![
-            Hire(Ann, Staff, Unreported),
-            Invite(Staff),
-            Enter(Ann, Sso(Seller)),
-            Accept(Ann, 0),
-        ],
-        topics: &[Credentials, Challenges, Domains, Administration],
-    }
+/// Ann is a member with a password. SCIM has never sent her.
+const ANN_ENROLS: &[Step] =
+    &[Hire(Ann, Staff, Unreported), Invite(Staff), Enter(Ann, JoinByPassword(0)), Accept(Ann, 0)];
+
+/// Ann is provisioned, and uses SSO.
+const ANN_USES_SSO: &[Step] = &[Hire(Ann, Staff, Reported), Enter(Ann, Sso(Seller))];
+
+/// Unknown to Usher, Ann has left, and Alan has her address.
+const ALAN_SUCCEEDS_HER: &[Step] =
+    &[Dismiss(Ann, Seller, Unreported), Hire(Alan, Staff, Unreported)];
+
+fn start(identifiers: Identifiers, steps: &[&[Step]], topics: &'static [Topic]) -> Start {
+    Start { identifiers, steps: steps.concat(), topics }
+}
+
+/// Ann has a password, and the directory has just been connected.
+pub fn enrolled() -> Start {
+    start(Identifiers::Entra, &[ANN_ENROLS], &[Employment, Addresses, Administration])
+}
+
+/// Ann has a password, and Alan has her address.
+pub fn succeeded() -> Start {
+    start(Identifiers::Broker, &[ANN_ENROLS, ALAN_SUCCEEDS_HER], &[Employment, Administration])
+}
+
+/// Ann has a password, and staff have vouched for her address.
+pub fn vouched() -> Start {
+    start(Identifiers::Uuids, &[ANN_ENROLS, &[Vouch(0)]], &[Employment])
+}
+
+/// Ann uses SSO without SCIM, and is invited. Unknown to Usher, she has a new address, and Alan has her old one.
+pub fn renamed() -> Start {
+    let steps = [
+        Hire(Ann, Staff, Unreported),
+        Invite(Staff),
+        Enter(Ann, Sso(Seller)),
+        Rename(Ann, Kept, Unreported),
+        Hire(Alan, Staff, Unreported),
+    ];
+    start(Identifiers::Entra, &[&steps], &[Employment, Invitations])
 }
 
 /// Ann is provisioned, and has never signed in.
 pub fn provisioned() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: vec![Hire(Ann, Staff, Reported)],
-        topics: &[Employment, Domains],
-    }
+    start(Identifiers::Okta, &[&[Hire(Ann, Staff, Reported)]], &[Employment, Administration])
 }
 
-/// Ann was provisioned, and never signed in. Unknown to Usher, she has left, and Alan's inactive user has her address.
-pub fn succeeded() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: vec![
-            Hire(Ann, Staff, Reported),
-            Dismiss(Ann, Seller, Unreported),
-            Hire(Alan, Staff, Unreported),
-            Dismiss(Alan, Seller, Unreported),
-        ],
-        topics: &[Employment],
-    }
+/// Ann is provisioned, and has a direct role, but has never signed in. Alan has her address.
+pub fn offer_passed_on() -> Start {
+    let steps = [Hire(Ann, Staff, Reported), AddMember(0)];
+    start(Identifiers::Okta, &[&steps, ALAN_SUCCEEDS_HER], &[Employment])
 }
 
-/// Behind a broker, Ann was provisioned, and never signed in. Unknown to Usher, Alan has her address now.
-pub fn succeeded_behind_broker() -> Start {
-    Start {
-        identifiers: Identifiers::Broker,
-        steps: vec![
-            Hire(Ann, Staff, Reported),
-            Dismiss(Ann, Seller, Unreported),
-            Hire(Alan, Staff, Unreported),
-        ],
-        topics: &[Employment],
-    }
+/// Behind a broker, Ann is provisioned, and has never signed in. Alan has her address.
+pub fn offer_passed_on_behind_broker() -> Start {
+    start(Identifiers::Broker, &[&[Hire(Ann, Staff, Reported)], ALAN_SUCCEEDS_HER], &[Employment])
 }
 
-/// Ann never signed in, and SCIM has deleted her. Alan has her address now, and waits for the platform owner's decision.
-pub fn replaced() -> Start {
-    Start {
-        identifiers: Identifiers::Uuids,
-        steps: vec![
-            Hire(Ann, Staff, Reported),
-            Dismiss(Ann, Seller, Reported),
-            SendDelete(Ann, Seller),
-            Hire(Alan, Staff, Reported),
-        ],
-        topics: &[Employment],
-    }
-}
-
-/// Ann uses SSO, and has a new address of which Usher has not been told.
-pub fn renamed() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![
-            Hire(Ann, Staff, Unreported),
-            Invite(Staff),
-            Enter(Ann, Sso(Seller)),
-            Revoke(0),
-            Rename(Ann, Kept, Unreported),
-        ],
-        topics: &[Employment, Invitations],
-    }
-}
-
-/// Ann has a password, and SCIM knows her only by a nickname.
-pub fn nicknamed() -> Start {
-    Start {
-        identifiers: Identifiers::Nicknames,
-        steps: ann_joins_by_password_then(Send(Ann, Seller)),
-        topics: &[Employment, Administration],
-    }
-}
-
-/// SCIM has reported that Ann has left. Unknown to Usher, Alan has her address and her nickname now.
+/// SCIM has reported that Ann has left. Unknown to Usher, Alan has her address and her nickname.
 pub fn nickname_reused() -> Start {
-    let later = vec![Dismiss(Ann, Seller, Reported), Hire(Alan, Staff, Unreported)];
-    Start { steps: [nicknamed().steps, later].concat(), topics: &[Employment], ..nicknamed() }
+    let later = [Dismiss(Ann, Seller, Reported), Hire(Alan, Staff, Unreported)];
+    start(Identifiers::Nicknames, &[ANN_USES_SSO, &later], &[Employment])
 }
 
-/// Ann is provisioned, and uses SSO through a broker.
-pub fn brokered() -> Start {
-    Start {
-        identifiers: Identifiers::Broker,
-        steps: vec![Hire(Ann, Staff, Reported), Enter(Ann, Sso(Seller))],
-        topics: &[Employment, Domains],
-    }
+/// Ann uses SSO. Her `externalId` is the subject of her new colleague Alan, and her subject is his `externalId`.
+pub fn numbered() -> Start {
+    start(Identifiers::Numbers, &[ANN_USES_SSO, &[Hire(Alan, Kept, Unreported)]], &[Employment])
 }
 
-/// Ann has gone to the buyer with her domain. The seller still has a user for her.
-pub fn handed_over() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![Hire(Ann, Staff, Reported), Enter(Ann, Sso(Seller)), GiveDomain(Buyer)],
-        topics: &[Employment, Domains, Administration],
-    }
+/// The subject is the address. Ann has tried SSO, and Alan has her address.
+pub fn known_by_address() -> Start {
+    start(Identifiers::Addresses, &[ANN_USES_SSO, ALAN_SUCCEEDS_HER], &[])
 }
 
-/// Ann was provisioned by a directory that has been deleted. Another one has her domain now.
-pub fn set_up_again() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: vec![Hire(Ann, Staff, Reported), DeleteDirectory(Seller), GiveDomain(Buyer)],
-        topics: &[Employment],
-    }
+/// The subject is the address, and the directory has always accepted that. Ann uses SSO.
+pub fn known_by_address_at_old_directory() -> Start {
+    start(Identifiers::AddressesAtOldDirectory, &[ANN_USES_SSO], &[Employment])
 }
 
 /// Ann has a password, and Alan is her new colleague. SCIM has sent neither.
 pub fn colleagues() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: ann_joins_by_password_then(Hire(Alan, Kept, Unreported)),
-        topics: &[Aliases, Administration],
-    }
+    let later = [Hire(Alan, Kept, Unreported)];
+    start(Identifiers::Okta, &[ANN_ENROLS, &later], &[Aliases])
 }
 
 /// Ann has a password account at her earlier address, and SCIM has created another at her present one.
 pub fn doubled() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: ann_joins_by_password_then(Rename(Ann, Kept, Reported)),
-        topics: &[Aliases],
-    }
+    start(Identifiers::Okta, &[ANN_ENROLS, &[Rename(Ann, Kept, Reported)]], &[Aliases])
+}
+
+/// Ann has gone to the buyer with her domain. The seller still has a user for her.
+pub fn handed_over() -> Start {
+    start(Identifiers::Entra, &[ANN_USES_SSO, &[GiveDomain(Buyer)]], &[Employment, Domains])
+}
+
+/// Ann has used SSO at a directory that has been deleted.
+pub fn disconnected() -> Start {
+    let later = [DeleteDirectory(Seller)];
+    start(Identifiers::Okta, &[ANN_USES_SSO, &later], &[Employment, Domains])
+}
+
+/// Ann was imported without a password.
+pub fn imported() -> Start {
+    let steps = [Hire(Ann, Staff, Unreported), Import(Ann, Staff, Credentials::None)];
+    start(Identifiers::Broker, &[&steps], &[Employment, Administration])
 }
 
 /// Alan is invited at work, before SCIM has sent anybody.
 pub fn invited() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: vec![Hire(Alan, Staff, Unreported), Invite(Staff)],
-        topics: &[Employment, Invitations],
-    }
+    let steps = [Hire(Alan, Staff, Unreported), Invite(Staff)];
+    start(Identifiers::Okta, &[&steps], &[Employment, Invitations])
 }
 
-/// Ann is invited at home to an organisation that requires strong MFA.
-pub fn invited_at_home() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![NewOrganisation(StrongMfa), Invite(Home)],
-        topics: &[Invitations, Challenges],
-    }
+/// Alan is invited at work to an organisation that requires strong MFA.
+pub fn invited_with_mfa() -> Start {
+    let steps = [Hire(Alan, Staff, Unreported), NewOrganisationWithMfa, Invite(Staff)];
+    start(Identifiers::Entra, &[&steps], &[Invitations, Challenges])
 }
 
-/// Alan is invited at work to two organisations, of which the second requires strong MFA.
-pub fn invited_twice() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![
-            Hire(Alan, Staff, Unreported),
-            Invite(Staff),
-            NewOrganisation(StrongMfa),
-            Invite(Staff),
-        ],
-        topics: &[Invitations, Challenges],
-    }
+/// Ann is provisioned, and Alan is invited. The operator is about to import them.
+pub fn moving_in() -> Start {
+    let steps = [Hire(Ann, Staff, Reported), Hire(Alan, Kept, Unreported), Invite(Kept)];
+    start(Identifiers::Broker, &[&steps], &[Imports, Aliases])
 }
 
-/// Ann joined with a social identity and added a passkey, before the directory had her domain.
+/// Ann has joined with a social identity, before the directory had her domain.
 pub fn passwordless() -> Start {
-    Start {
-        identifiers: Identifiers::Okta,
-        steps: vec![
-            RemoveDomain,
-            Hire(Ann, Staff, Unreported),
-            Invite(Staff),
-            Enter(Ann, JoinBySocial(0)),
-            Accept(Ann, 0),
-            AddPasskey(Ann),
-            GiveDomain(Seller),
-        ],
-        topics: &[Employment, Domains, Credentials, Challenges],
-    }
-}
-
-/// Ann has moved her private account to her work address, and is invited to an organisation that requires SSO.
-pub fn moved_to_work() -> Start {
-    Start {
-        identifiers: Identifiers::Entra,
-        steps: vec![
-            Invite(Home),
-            Enter(Ann, JoinByPassword(0)),
-            Revoke(0),
-            NewOrganisation(SsoRequired),
-            Hire(Ann, Staff, Unreported),
-            ChangeAddress(Ann, Staff),
-            Invite(Staff),
-        ],
-        topics: &[Addresses, Invitations, Employment],
-    }
-}
-
-fn ann_joins_by_password_then(last: Step) -> Vec<Step> {
-    vec![
+    let steps = [
         Hire(Ann, Staff, Unreported),
+        RemoveDomain,
+        ReleaseDomain,
         Invite(Staff),
+        Enter(Ann, JoinBySocial(0)),
+        Accept(Ann, 0),
+        GiveDomain(Seller),
+    ];
+    start(Identifiers::Uuids, &[&steps], &[Employment, OwnWays, Challenges])
+}
+
+/// Ann has a private account, whose recovery address is at work.
+pub fn recovering() -> Start {
+    let steps = [
+        Invite(Home),
         Enter(Ann, JoinByPassword(0)),
         Accept(Ann, 0),
-        last,
-    ]
+        Hire(Ann, Staff, Unreported),
+        AddRecoveryAddress(Ann, Staff),
+    ];
+    start(Identifiers::Entra, &[&steps], &[Employment, Addresses])
 }

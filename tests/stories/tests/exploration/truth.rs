@@ -5,10 +5,10 @@ use std::{
     hash::{Hash, Hasher},
 };
 
-use api::identity::v1::AccountMail;
+use api::identity::v1::{AccountMail, SessionTokens};
 use serde_json::Value;
 
-use crate::steps::Way;
+use crate::{identifiers::Identifiers, steps::Way};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Person {
@@ -17,6 +17,16 @@ pub enum Person {
 }
 
 pub const PEOPLE: [Person; 2] = [Person::Ann, Person::Alan];
+
+impl Person {
+    pub fn colleague(self) -> Self {
+        PEOPLE[1 - self as usize]
+    }
+
+    pub fn parse(name: &str) -> Option<Self> {
+        PEOPLE.into_iter().find(|who| format!("{who:?}") == name)
+    }
+}
 
 /// An identity provider with its directory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -55,30 +65,6 @@ impl Address {
     }
 }
 
-/// The subjects and `externalId`s that both providers send.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Identifiers {
-    /// The `objectId` as both.
-    #[default]
-    Entra,
-    /// The user ID as both.
-    Okta,
-    /// One UUID as both, at a provider that Usher does not recognise.
-    Uuids,
-    /// The `objectId`, and the mail nickname as `externalId`.
-    Nicknames,
-    /// Two unrelated UUIDs.
-    Broker,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Policy {
-    #[default]
-    Open,
-    StrongMfa,
-    SsoRequired,
-}
-
 /// A random value, which does not tell two states apart.
 #[derive(Clone, Default)]
 pub struct Random<T = String>(pub T);
@@ -90,10 +76,12 @@ impl<T> Hash for Random<T> {
 #[derive(Clone, Default, Hash)]
 pub struct Truth {
     pub identifiers: Identifiers,
-    pub policy: Policy,
+    pub requires_sso: bool,
     /// The company that owns the domain of [`Address::Staff`], even if its directory no longer lists it.
     pub domain_owner: Provider,
     pub is_domain_removed: bool,
+    pub is_domain_released: bool,
+    pub imported: BTreeSet<Person>,
     pub deleted_directories: BTreeSet<Provider>,
     pub users: BTreeMap<(Person, Provider), ProviderUser>,
     /// Steps name accounts and invitations by their position here.
@@ -106,51 +94,51 @@ pub struct Truth {
 }
 
 /// A person's user at a provider.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Hash)]
 pub struct ProviderUser {
     pub address: Address,
-    /// True if SCIM has sent that address. A `DELETE` has none.
-    pub is_address_sent: bool,
     pub is_active: bool,
     /// True if it replaces an earlier user of the same person, which had other identifiers.
     pub is_recreated: bool,
-    /// The account whose SCIM `id` the provider has noted.
-    pub scim_id: Option<usize>,
+    /// The SCIM `id` that the provider has noted.
+    pub scim_id: Option<Random>,
+    /// The account that Usher's last SCIM response has named.
+    pub account: Option<usize>,
+    /// The user as Usher has last accepted it.
+    pub record: Option<Record>,
+    /// The address with which SCIM has created the user.
+    pub first_address: Option<Address>,
+}
+
+/// A user in a SCIM request.
+#[derive(Clone, Copy, Hash)]
+pub struct Record {
+    pub address: Address,
+    /// A further email.
+    pub alias: Option<Address>,
+    /// `None` for a login name, and for a deleted user.
+    pub user_name: Option<Address>,
+    pub is_active: bool,
 }
 
 #[derive(Clone, Default, Hash)]
 pub struct Account {
     pub id: Random,
     pub shown: Shown,
+    /// The person whose account it is, once it is in use.
     pub holder: Option<Person>,
-    /// True once the holder has signed in.
-    pub is_personal: bool,
-    pub is_member: bool,
-    /// The provider through which the holder has signed in, until staff undo that.
-    pub link: Option<Provider>,
-    /// The providers that have sent the holder with SCIM.
-    pub records: BTreeSet<Provider>,
-    /// The last of them, until staff end that or a link takes its place.
-    pub provisioner: Option<Provider>,
-    /// True if `provisioner` has let the account go, and only keeps it SSO-only until its next link.
-    pub is_released: bool,
-    /// True once staff have ended a link or a provisioning.
-    pub had_directory: bool,
-    /// The addresses that the holder does not have, as far as a provider has told Usher.
-    pub lost_addresses: BTreeSet<Address>,
-    /// True if Usher has refused to give the holder's SCIM user to another employee, who may read the mailbox.
-    pub is_contested: bool,
-    /// The directory in whose conflict the account has lost its address. It stays that company's.
-    pub retired_by: Option<Provider>,
     /// True if a provider has told Usher that the holder has left.
     pub is_closed: bool,
-    /// The provider whose deactivation keeps it suspended.
-    pub deactivated_by: Option<Provider>,
-    /// True if staff must resume it: a conflict or its decision has suspended it, or they have deleted the directory
-    /// that has deactivated it, or separated it from that.
-    pub needs_resume: bool,
-    /// True from an SSO sign-in or a deactivation until a password reset.
-    pub has_lost_own_ways: bool,
+    /// True if staff have suspended it.
+    pub is_suspended: bool,
+    /// True if staff have vouched for its address, and no sign-in has used that yet.
+    pub is_open_to_sso: bool,
+    /// True if staff have vouched for its address, and no SCIM user has used that yet.
+    pub is_open_to_scim: bool,
+    /// The address that is its subject, until SCIM reports that the holder has lost that address.
+    pub address_subject: Option<Address>,
+    /// The work address that the holder has given up by themselves.
+    pub moved_from: Option<Address>,
     pub had_password: bool,
     pub had_social_identity: bool,
     /// The private key and the user handle.
@@ -158,7 +146,7 @@ pub struct Account {
 }
 
 /// An account as staff see it in Usher.
-#[derive(Clone, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Shown {
     /// `None` for a placeholder.
     pub address: Option<Address>,
@@ -167,6 +155,13 @@ pub struct Shown {
     pub disputing_address: Option<Address>,
     /// `None` if the account no longer exists.
     pub status: Option<String>,
+    pub name: Option<Person>,
+    /// Empty without a link to a directory.
+    pub subject: String,
+    /// True for a member of the organisation that sends invitations.
+    pub is_member: bool,
+    /// The people whose group has given it a role.
+    pub teams: BTreeSet<Person>,
 }
 
 impl Shown {
@@ -181,16 +176,28 @@ pub struct Invitation {
     pub address: Address,
     /// The account that Usher has invited.
     pub account: usize,
-    /// The person who read the mailbox when the present link was sent.
+    /// The person who read the mailbox when the invitation was made.
     pub invitee: Person,
-    /// `None` if the invitee has left, and lost their emails.
-    pub link: Option<Random>,
+    /// The present link, and the person who has got it. Leavers keep theirs.
+    pub link: (Person, Random),
+    /// True if the other person has read the mailbox since.
+    pub has_changed_hands: bool,
+    /// True if a provider has told Usher that the invitee has left.
+    pub is_closed: bool,
     pub is_pending: bool,
+}
+
+impl Invitation {
+    /// Returns the token of the link, or an empty one if the person does not have it.
+    pub fn link_of(&self, who: Person) -> String {
+        let (reader, Random(token)) = &self.link;
+        if *reader == who { token.clone() } else { String::new() }
+    }
 }
 
 #[derive(Clone, Hash)]
 pub struct Session {
-    pub token: Random,
+    pub tokens: Random<SessionTokens>,
     pub account: usize,
     pub provider: Option<Provider>,
 }
@@ -199,14 +206,12 @@ pub struct Session {
 #[derive(Clone, Hash)]
 pub struct Attempt {
     pub way: Way,
-    /// The address that the provider has sent.
+    /// The address that the provider has sent, or that the link went to.
     pub address: Option<Address>,
     pub challenge: Random,
     pub link: Random,
     /// True if its invitation link has been replaced or revoked since.
     pub is_withdrawn: bool,
-    /// True if the invited account has enrolled in another way since.
-    pub is_overtaken: bool,
 }
 
 impl Truth {
@@ -223,6 +228,17 @@ impl Truth {
     pub fn directory_of(&self, address: Address) -> Option<Provider> {
         let is_removed = address == Address::Staff && self.is_domain_removed;
         self.owner_of(address).filter(|owner| self.is_connected(*owner) && !is_removed)
+    }
+
+    /// Returns the directory that lists the domain of an account.
+    pub fn directory_at(&self, account: &Account) -> Option<Provider> {
+        self.directory_of(account.shown.address?)
+    }
+
+    /// Returns true if an account is at another company's domain.
+    pub fn is_foreign(&self, account: &Account, provider: Provider) -> bool {
+        let owner = account.shown.address.and_then(|address| self.owner_of(address));
+        owner.is_some_and(|owner| owner != provider)
     }
 
     pub fn is_connected(&self, provider: Provider) -> bool {
@@ -247,68 +263,64 @@ impl Truth {
         })
     }
 
+    /// Returns the holder of an account, or else the person for whom it waits.
+    pub fn person_of(&self, index: usize) -> Option<Person> {
+        let account = &self.accounts[index];
+        let invitation = self.invitations.iter().rfind(|invitation| invitation.account == index);
+        account.holder.or(account.shown.name).or(invitation.map(|invitation| invitation.invitee))
+    }
+
+    /// Returns true if Usher has an active SCIM user for a person at this address.
+    pub fn is_sent_at(&self, who: Person, address: Address) -> bool {
+        let records = PROVIDERS.map(|provider| self.users.get(&(who, provider))?.record);
+        records.iter().flatten().any(|record| record.is_active && record.address == address)
+    }
+
     pub fn pending_invitations(&self) -> impl Iterator<Item = (usize, &Invitation)> {
         self.invitations.iter().enumerate().filter(|(_, invitation)| invitation.is_pending)
     }
 
-    pub fn position_of(&self, id: &str) -> usize {
-        self.accounts.iter().position(|account| account.id.0 == id).expect("a known account")
+    /// Returns the position of an account, and adds it if it is new.
+    pub fn position_of(&mut self, id: &str) -> usize {
+        self.accounts.iter().position(|account| account.id.0 == id).unwrap_or_else(|| {
+            self.accounts.push(Account { id: Random(id.to_owned()), ..Account::default() });
+            self.accounts.len() - 1
+        })
     }
 
     /// Gives a person an active user with this address.
     pub fn employ(&mut self, who: Person, provider: Provider, address: Address) {
-        let new = ProviderUser {
+        let user = self.users.entry((who, provider)).or_insert(ProviderUser {
             address,
-            is_address_sent: false,
             is_active: true,
             is_recreated: false,
             scim_id: None,
-        };
-        let user = self.users.entry((who, provider)).or_insert(new);
-        user.is_address_sent &= user.address == address;
-        *user = ProviderUser { address, is_active: true, ..*user };
+            account: None,
+            record: None,
+            first_address: None,
+        });
+        user.address = address;
+        user.is_active = true;
         for account in self.accounts.iter_mut().filter(|account| account.holder == Some(who)) {
             account.is_closed = false;
         }
+        for invitation in &mut self.invitations {
+            invitation.is_closed &= invitation.invitee != who;
+            invitation.has_changed_hands |=
+                invitation.invitee != who && invitation.address == address;
+        }
     }
 
-    /// Deactivates a person's user. They lose the emails to that company's addresses.
+    /// Deactivates a person's user. They lose the emails about accounts at that company's addresses.
     pub fn dismiss(&mut self, who: Person, provider: Provider) {
         self.user(who, provider).is_active = false;
         let lost = Vec::from_iter(
             ADDRESSES.into_iter().filter(|address| self.owner_of(*address) == Some(provider)),
         );
         self.mails.retain(|(reader, _), (address, _)| *reader != who || !lost.contains(address));
-        for invitation in &mut self.invitations {
-            invitation
-                .link
-                .take_if(|_| invitation.invitee == who && lost.contains(&invitation.address));
-        }
     }
 
     pub fn user(&mut self, who: Person, provider: Provider) -> &mut ProviderUser {
         self.users.get_mut(&(who, provider)).expect("a user")
-    }
-
-    pub fn subject(&self, who: Person, provider: Provider) -> String {
-        let is_recreated = self.users[&(who, provider)].is_recreated;
-        let number = format!("{}{}{}", who as u8, provider as u8, u8::from(is_recreated));
-        match self.identifiers {
-            Identifiers::Okta => format!("00ub0oNGTSWTBKOLG{number}"),
-            _ => format!("0a21f0f2-8d2a-4f8e-bf98-7363c4aed{number}"),
-        }
-    }
-
-    pub fn external_id(&self, who: Person, provider: Provider) -> String {
-        match self.identifiers {
-            Identifiers::Entra | Identifiers::Okta | Identifiers::Uuids => {
-                self.subject(who, provider)
-            }
-            Identifiers::Broker => self.subject(who, provider).replace('a', "b"),
-            Identifiers::Nicknames => {
-                let email = self.users[&(who, provider)].address.email();
-                email.split('@').next().expect("a nickname").to_owned()
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 //! Usher, the providers around it, and the truth about both.
 
 use std::{
+    collections::HashSet,
     env,
     hash::{DefaultHasher, Hash as _, Hasher as _},
 };
@@ -16,12 +17,12 @@ use testkit::Issuer;
 use tonic::{Code, Response, Status};
 
 use crate::{
+    identifiers::Identifiers,
     oracle::{Outcome, Stop},
     services::{Services, Snapshot},
     starts::Start,
-    truth::{
-        Account, Address, Identifiers, PROVIDERS, Person, Policy, Provider, Random, Shown, Truth,
-    },
+    steps::{Step, Way},
+    truth::{Address, PEOPLE, PROVIDERS, Person, Provider, Random, Shown, Truth},
 };
 
 /// Calls an RPC, with default values for the fields that are left out.
@@ -39,9 +40,14 @@ pub struct World {
     pub truth: Truth,
     /// The platform owner's access token.
     pub owner: String,
+    /// The organisation that sends invitations.
     pub organisation: String,
+    /// For each person, the organisation in which their group gives a role.
+    pub teams: Vec<String>,
     pub social_provider: String,
     pub social_issuer: Issuer,
+    /// The fingerprints of the states in which staff have already helped a person in.
+    pub helped: HashSet<(u64, Person, Provider)>,
     directories: Vec<ConnectedDirectory>,
 }
 
@@ -51,6 +57,8 @@ pub struct ConnectedDirectory {
     pub scim_token: String,
     /// The domain that it always has.
     pub domain: String,
+    /// The group of each person.
+    pub groups: Vec<String>,
 }
 
 pub struct State {
@@ -89,21 +97,31 @@ impl World {
             truth: Truth { identifiers: start.identifiers, ..Truth::default() },
             owner,
             organisation: String::new(),
+            teams: Vec::new(),
             social_provider: created.social_provider.expect("a provider").id,
             social_issuer,
+            helped: HashSet::new(),
             directories: Vec::new(),
         };
+        world.organisation = world.create_organisation("Company", "", None).await?;
+        for who in PEOPLE {
+            let name = format!("Team of {who:?}");
+            world.teams.push(world.create_organisation(&name, &world.organisation, None).await?);
+        }
         for provider in PROVIDERS {
             world.connect(provider).await?;
         }
+        if start.identifiers == Identifiers::AddressesAtOldDirectory {
+            let as_before = "UPDATE directories SET refuses_address_subjects = false";
+            world.services.identity_tables.execute(as_before).await;
+        }
         world.give_domain(Provider::Seller).await?;
-        world.create_organisation(Policy::Open).await?;
         world.settle().await;
         for step in &start.steps {
             let outcome = world.take(*step).await;
-            let is_listed = outcome == Err(Stop::Refused) && !world.conflicts().await.is_empty();
-            assert!(outcome.is_ok() || is_listed, "{step:?}: {outcome:?}");
-            world.settle().await;
+            let must_be_refused = start.identifiers == Identifiers::Addresses
+                && matches!(step, Step::Enter(_, Way::Sso(_)));
+            assert!(outcome.is_ok() || must_be_refused, "{step:?}: {outcome:?}");
         }
         Ok(world)
     }
@@ -111,7 +129,7 @@ impl World {
     async fn connect(&mut self, provider: Provider) -> Outcome {
         let path = match self.truth.identifiers {
             Identifiers::Entra | Identifiers::Nicknames => Issuer::ENTRA,
-            Identifiers::Okta | Identifiers::Uuids | Identifiers::Broker => "",
+            _ => "",
         };
         let issuer = Issuer::start(path, self.services.infra.clock.clone()).await;
         let domain = format!("{provider:?}.example").to_lowercase();
@@ -121,6 +139,8 @@ impl World {
             client_id: Issuer::CLIENT_ID.to_owned(),
             client_secret: Issuer::CLIENT_SECRET.to_owned(),
             domains: vec![domain.clone()],
+            // Usher knows Okta by its host, which the test's issuer does not have.
+            requires_equal_ids: (self.truth.identifiers == Identifiers::Okta).then_some(true),
             ..Default::default()
         });
         let created = call!(
@@ -134,7 +154,15 @@ impl World {
             ScimServiceClient::rotate_scim_token,
             RotateScimTokenRequest { directory_id: id.clone() }
         )?;
-        self.directories.push(ConnectedDirectory { id, issuer, scim_token: token.secret, domain });
+        let scim_token = token.secret;
+        let groups = Vec::new();
+        self.directories.push(ConnectedDirectory { id, issuer, scim_token, domain, groups });
+        self.settle().await;
+        for who in PEOPLE {
+            let group = self.create_group(who, provider).await?;
+            self.directories[provider as usize].groups.push(group);
+            self.map_group(who, provider).await?;
+        }
         Ok(())
     }
 
@@ -177,33 +205,30 @@ impl World {
     }
 
     pub async fn read_accounts(&mut self) {
-        let query = "SELECT hex(id), email, recovery_email, former_email, status FROM users \
-            WHERE NOT is_platform_owner ORDER BY rowid";
+        let users = "SELECT hex(id), email, recovery_email, former_email, status, display_name, \
+            directory_subject FROM users WHERE NOT is_platform_owner ORDER BY rowid";
+        let members = "SELECT hex(subject_id), hex(organisation_id) FROM memberships";
+        let members = self.services.organisation_tables.select(members).await;
         for account in &mut self.truth.accounts {
             account.shown = Shown::default();
         }
-        for [id, email, recovery_email, former_email, status] in
-            self.services.identity_tables.select(query).await
+        for [id, email, recovery_email, former_email, status, name, subject] in
+            self.services.identity_tables.select(users).await
         {
-            let id = hyphenated(&id);
-            let shown = Shown {
+            let is_in = |organisation: &str| {
+                members.iter().any(|[user, place]| *user == id && hyphenated(place) == organisation)
+            };
+            let index = self.truth.position_of(&hyphenated(&id));
+            self.truth.accounts[index].shown = Shown {
                 address: Address::parse(&email),
                 recovery_address: Address::parse(&recovery_email),
                 disputing_address: Address::parse(&former_email),
                 status: Some(status),
+                name: Person::parse(&name),
+                subject,
+                is_member: is_in(&self.organisation),
+                teams: PEOPLE.into_iter().filter(|who| is_in(&self.teams[*who as usize])).collect(),
             };
-            match self.truth.accounts.iter_mut().find(|account| account.id.0 == id) {
-                Some(account) => {
-                    account.needs_resume &= shown.is("suspended");
-                    account.deactivated_by.take_if(|_| !shown.is("suspended"));
-                    account.shown = shown;
-                }
-                None => self.truth.accounts.push(Account {
-                    id: Random(id),
-                    shown,
-                    ..Account::default()
-                }),
-            }
         }
     }
 

@@ -192,12 +192,9 @@ async fn a_conflict_is_diagnosed_at_an_address_without_an_account() {
     case.join().await;
     case.email = "thomas@staff.example".to_owned();
     let directory = Provisioning::at(&case.scene.platform).await;
-    let with_alias = json!({
-        "schemas": ["urn:ietf:params:scim:schemas:core:2.0:User"],
-        "userName": "Thomas",
-        "emails": [{ "value": case.email, "primary": true }, { "value": TOM }],
-    });
-    directory.scim.post("/Users", &with_alias).await.expect(409);
+    let waiting = directory.scim.create_user(TOM, "Thomas").await;
+    let rename = json!([{ "op": "replace", "path": "userName", "value": case.email }]);
+    directory.scim.patch(&format!("/Users/{waiting}"), rename).await.expect(200);
     let answer = case.explain().await;
     let found = &answer["diagnoses"];
     assert!(found[0]["reason"] == "directory_conflict" && found[1].is_null(), "{answer}");

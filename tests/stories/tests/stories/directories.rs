@@ -20,6 +20,8 @@ mod tokens;
 mod trial;
 
 const GRACE: &str = "grace@staff.example";
+/// The page that asks for the holder's proof says this.
+pub const PROOF: &str = "You already have an account here";
 
 /// A platform whose staff are in a tenant of Entra ID. A small issuer plays that.
 struct Staff {
@@ -105,6 +107,18 @@ impl Staff {
         grace.get("/api/me").await.expect(200)["id"].as_str().expect("an id").to_owned()
     }
 
+    /// Makes [`GRACE`] a member whose account the next SSO sign-in at her address opens. Returns her identifier.
+    async fn with_vouch(&self) -> String {
+        let grace = self.with_password().await;
+        self.vouch_for(&grace).await;
+        grace
+    }
+
+    async fn vouch_for(&self, account: &str) {
+        let directory = self.path.rsplit('/').next().expect("an id");
+        stories::vouch_for(&self.scene.platform, directory, account).await;
+    }
+
     async fn user(&self, id: &str) -> Value {
         self.scene.owner.get(&format!("/api/users/{id}")).await.expect(200)
     }
@@ -119,7 +133,8 @@ impl Staff {
 
 /// Signs a person in at a directory, in a new browser. Returns its cookies and the last page.
 pub async fn sign_in_by_sso(scene: &Scene, issuer: &Issuer, email: &str) -> (String, Reply) {
-    issuer.answer_with(vouched(&format!("oid-of-{email}"), email), Signature::Genuine);
+    let subject = format!("oid-of-{}", email.replace('@', "-at-"));
+    issuer.answer_with(vouched(&subject, email), Signature::Genuine);
     let mut browser = Browser::of(scene);
     let page = browser.go_on(email, "/account").await;
     (browser.cookies(), page)
@@ -152,7 +167,7 @@ impl Browser {
     }
 
     /// Presses *Continue* on the sign-in page.
-    async fn go_on(&mut self, email: &str, next: &str) -> Reply {
+    pub async fn go_on(&mut self, email: &str, next: &str) -> Reply {
         self.submit("/sign-in", &[("step", "address"), ("email", email), ("next", next)]).await
     }
 
@@ -162,6 +177,12 @@ impl Browser {
             &[("step", "password"), ("email", email), ("password", PASSWORD), ("next", "/account")],
         )
         .await
+    }
+
+    /// Answers *You already have an account here*.
+    pub async fn prove_with_password(&mut self) -> Reply {
+        let form = [("answer", "password"), ("password", PASSWORD), ("next", "/account")];
+        self.submit("/second-factor", &form).await
     }
 
     async fn is_signed_in(&mut self) -> bool {

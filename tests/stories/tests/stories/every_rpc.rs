@@ -391,6 +391,7 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "email" | "recipient" => "eve@example.com",
         "name" | "key" | "replacement" => "another",
         "code" => "123456",
+        "domain" => "example.com",
         "colour" => "#1f4f8f",
         "time_zone" => "UTC",
         "template" => "invitation-new-user",

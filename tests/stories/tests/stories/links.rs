@@ -17,7 +17,8 @@ use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
 /// The templates without a link, and those whose links other tests open.
-const WITHOUT_LINKS: [&str; 15] = [
+const WITHOUT_LINKS: [&str; 16] = [
+    "work-address",
     "phone-requested",
     "name-proposed",
     "directory-joined",

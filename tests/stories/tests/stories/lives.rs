@@ -12,8 +12,8 @@ mod people;
 use std::collections::BTreeMap;
 
 use api::identity::v1::{
-    ConflictDecision, DirectoryConflict, ListDirectoryConflictsRequest,
-    ResolveDirectoryConflictRequest, directory_service_client::DirectoryServiceClient,
+    ConflictDecision, DirectoryConflict, DirectoryConflictKind, ResolveDirectoryConflictRequest,
+    directory_service_client::DirectoryServiceClient,
 };
 use serde_json::json;
 use service::RawSettings;
@@ -38,30 +38,28 @@ async fn random_lives_with_nicknames_mix_nobody_up() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_successors_invitation_does_not_stay_with_the_old_account() {
     let mut lives = Lives::start(0, false).await;
-    for (predecessor, leaves) in [(0, false), (2, true)] {
-        if leaves {
-            lives.dismiss(predecessor).await
-        } else {
-            lives.rename(predecessor).await
-        }
-        let email = lives.free.pop().expect("an address");
-        let invitation = lives.staff.owner.invite(&lives.root, &email, "owner").await;
-        let hire = lives.employ(email.clone(), email);
-        assert!(!lives.provision(hire).await);
-        lives.resolve_all().await;
+    assert!(!lives.try_sign_in(0).await);
+    lives.resolve_all().await;
+    assert!(lives.try_sign_in(0).await);
+    lives.dismiss(0).await;
+    let email = lives.free.pop().expect("an address");
+    let invitation = lives.staff.owner.invite(&lives.root, &email, "owner").await;
+    let hire = lives.employ(email.clone(), email);
+    assert!(!lives.provision(hire).await);
+    lives.resolve_all().await;
 
-        eventually("the invitation is revoked", async || {
-            (lives.staff.owner.state_of(&invitation).await == "revoked").then_some(())
-        })
-        .await;
-    }
+    eventually("the invitation is revoked", async || {
+        (lives.staff.owner.state_of(&invitation).await == "revoked").then_some(())
+    })
+    .await;
+    assert!(lives.provision(hire).await);
     let path = format!("/api/directories/{}/provisioned-people", lives.staff.directory);
     let people = lives.staff.owner.get(&path).await.expect(200);
     assert_eq!(people["total_size"], 1, "the retired account is not listed: {people}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn only_its_link_accepts_an_invitation_to_a_given_up_address() {
+async fn only_its_link_accepts_an_invitation_to_a_work_address() {
     let mut lives = Lives::start(0, false).await;
     let email = lives.new_address();
     let ann = lives.platform.member(&lives.staff.owner, &lives.root, &email, "admin").await;
@@ -76,7 +74,6 @@ async fn only_its_link_accepts_an_invitation_to_a_given_up_address() {
     }
     let browser = lives.platform.anonymous();
     let cookie = browser.sign_in_at_the_page(&email, stories::PASSWORD).await;
-    assert!(!browser.open_with_cookie("/", &cookie).await.contains("Hillside"));
 
     let link = eventually("the invitation arrives", async || {
         let mails = lives.platform.texts_mailed_to(&email).await;
@@ -89,7 +86,7 @@ async fn only_its_link_accepts_an_invitation_to_a_given_up_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_passkey_or_linked_identity_ends_where_a_password_would() {
+async fn a_passkey_or_linked_identity_proves_the_holder_and_ends_where_a_password_would() {
     let mut lives = Lives::on(Platform::on_localhost().await, 0, true).await;
     let people = lives.buy_company().await;
     for &who in &people[..2] {
@@ -117,8 +114,8 @@ struct Person {
     is_employed: bool,
     /// The identifier of their SCIM user, as far as the provider knows it.
     scim_id: Option<String>,
-    /// The addresses that they have lost. These pass on once Usher has been told.
-    released: Vec<String>,
+    /// Their account at an address that has never been their primary one.
+    alias_account: Option<String>,
 }
 
 /// The truth about an account.
@@ -200,7 +197,7 @@ impl Lives {
         for who in 0..self.people.len() {
             let mut is_in = !self.people[who].is_employed;
             for _ in 0..5 {
-                is_in = is_in || self.provision(who).await && self.sign_in(who).await;
+                is_in = is_in || self.sign_in(who).await && self.provision(who).await;
                 if !is_in {
                     self.resolve_all().await;
                 }
@@ -209,7 +206,7 @@ impl Lives {
                 is_in,
                 "{:?} stays out: {:#?} {:#?}",
                 self.people[who],
-                self.conflicts().await,
+                self.staff.conflicts().await,
                 self.log
             );
         }
@@ -249,6 +246,11 @@ impl Lives {
         for (id, account) in self.accounts.iter().filter(|it| !self.people[it.1.person].is_employed)
         {
             let user = owner.get(&format!("/api/users/{id}")).await.expect(200);
+            let leaver = &self.people[account.person];
+            // The provider reports such an account only while it sends that address.
+            if leaver.alias_account.as_ref() == Some(id) && user["email"] != leaver.user_name {
+                continue;
+            }
             assert_eq!(user["status"], "suspended", "a leaver is in {account:?}: {:#?}", self.log);
             let is_out = async || (!self.has_rights(id).await).then_some(());
             eventually("a leaver's rights end", is_out).await;
@@ -263,25 +265,21 @@ impl Lives {
         answer["allowed"][0].as_bool().expect("a result")
     }
 
-    /// Asserts that the platform owner can see why a person was refused.
+    /// Asserts that the platform owner can see why a person was refused: a conflict names them, or their account.
     async fn assert_listed(&self, who: usize) {
         let name = &self.people[who].name;
-        let is_listed = self.conflicts().await.iter().any(|it| it.display_name == *name);
+        let is_listed = self.staff.conflicts().await.iter().any(|conflict| {
+            conflict.display_name == *name || self.holder_of(conflict) == Some(who)
+        });
         assert!(is_listed, "{name} is locked out without a conflict: {:#?}", self.log);
     }
 
-    async fn conflicts(&self) -> Vec<DirectoryConflict> {
-        let directory_id = self.staff.directory.clone();
-        let request =
-            ListDirectoryConflictsRequest { directory_id, page_size: 100, ..Default::default() };
-        let mut client = DirectoryServiceClient::new(self.platform.identity());
-        let listed =
-            client.list_directory_conflicts(with_token(self.staff.owner.token(), request)).await;
-        listed.expect("the conflicts").into_inner().conflicts
+    fn holder_of(&self, conflict: &DirectoryConflict) -> Option<usize> {
+        self.accounts.get(&conflict.account.as_ref()?.id).map(|account| account.person)
     }
 
     async fn resolve_one(&mut self) {
-        let mut conflicts = self.conflicts().await;
+        let mut conflicts = self.staff.conflicts().await;
         if !conflicts.is_empty() {
             let index = self.roll(conflicts.len());
             let who = self.resolve(conflicts.remove(index)).await;
@@ -292,9 +290,10 @@ impl Lives {
     }
 
     async fn resolve_all(&mut self) {
-        for listed in self.conflicts().await {
+        for listed in self.staff.conflicts().await {
             // An earlier decision may have ended or changed it.
-            if let Some(conflict) = self.conflicts().await.into_iter().find(|it| it.id == listed.id)
+            if let Some(conflict) =
+                self.staff.conflicts().await.into_iter().find(|it| it.id == listed.id)
             {
                 self.resolve(conflict).await;
             }
@@ -306,17 +305,23 @@ impl Lives {
         let who =
             self.people.iter().position(|it| it.name == conflict.display_name).expect("a person");
         let account = conflict.account.as_ref().expect("an account");
-        let Some(holder) = self.accounts.get(&account.id).map(|it| it.person) else { return who };
-        let (is_offered, decision) = match holder == who {
+        let Some(holder) = self.holder_of(&conflict) else { return who };
+        let Person { is_employed, email, .. } = &self.people[holder];
+        let is_same = match conflict.kind() {
+            DirectoryConflictKind::Successor => holder == who,
+            _ => !is_employed,
+        };
+        // The address has passed to the holder since the attempt, so the person no longer wants it.
+        let is_outdated = conflict.kind() == DirectoryConflictKind::Successor
+            && !is_same
+            && *is_employed
+            && *email == account.email;
+        let (is_offered, decision) = match is_same {
             true => (conflict.can_be_same, ConflictDecision::SamePerson),
             false => (conflict.can_be_different, ConflictDecision::DifferentPerson),
         };
-        let Person { is_employed, email, .. } = &self.people[holder];
-        let is_renamed = holder != who && *is_employed && *email != account.email;
-        if is_renamed && account.provisioned_by_id.is_empty() && !account.directory_id.is_empty() {
-            // The preview advises this, because the decision would lock the holder out.
-            self.try_sign_in(holder).await;
-        } else if is_offered {
+        if is_offered && !is_outdated {
+            self.log.push(format!("P{who} and P{holder}, {:?}: {decision:?}", conflict.kind()));
             let request = ResolveDirectoryConflictRequest {
                 id: conflict.id.clone(),
                 decision: decision.into(),
@@ -325,21 +330,7 @@ impl Lives {
             let outcome = client
                 .resolve_directory_conflict(with_token(self.staff.owner.token(), request))
                 .await;
-            let outcome = outcome.map(drop).map_err(|it| it.message().to_owned());
-            self.log.push(format!(
-                "P{who} and P{holder}, {:?}: {decision:?} {outcome:?}",
-                conflict.kind()
-            ));
-            // A decision may fail only while a listed account has the address that it needs.
-            if outcome.is_err() {
-                let needed = &self.people[holder].email;
-                let mut listed = self.conflicts().await.into_iter().filter_map(|it| it.account);
-                assert!(
-                    listed.any(|it| it.id != account.id && it.email == *needed),
-                    "{:#?}",
-                    self.log
-                );
-            }
+            assert!(outcome.is_ok(), "{outcome:?} {:#?}", self.log);
         } else if let Some(own) = conflict.own_account.as_ref().filter(|_| holder == who) {
             let is_provisioned = self.people[who].scim_id.as_ref() == Some(&account.id);
             let spare = if is_provisioned { &own.id } else { &account.id };

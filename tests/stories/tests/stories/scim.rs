@@ -1,5 +1,6 @@
 //! A directory sends its people and groups with SCIM, over HTTP.
 
+mod binding;
 mod bodies;
 mod conformance;
 mod deactivation;

@@ -173,8 +173,8 @@ async fn no_page_offers_a_provider_to_an_address_at_a_directorys_domain() {
     });
     scene.owner.post("/api/directories", &directory).await.expect(201);
     assert_says(&ada.open("/account").await, 200, "Does not work with your work address");
-    let forgotten = json!({ "email": ADA });
-    scene.platform.anonymous().post("/api/forgotten-password", &forgotten).await.expect(204);
+    let reset = format!("/api/users/{}/password-reset", scene.ada);
+    scene.owner.post(&reset, &json!({})).await.expect(204);
     let email = email_with(&scene, ADA, "/new-password/").await;
     let reset = email.split_whitespace().find(|word| word.contains("/new-password/"));
     let page = Browser::of(&scene).open(reset.expect("a link")).await;
@@ -206,9 +206,7 @@ async fn no_page_offers_a_provider_to_an_address_at_a_directorys_domain() {
     // She types her address, and presses the button that is still there.
     entra.answer_with(json!({ "oid": "ada", "email": ADA, "xms_edov": true }), Signature::Genuine);
     let form = [button, ("step", "address"), ("email", ADA), ("next", "/account")];
-    assert_says(
-        &browser.submit("/sign-in", &form).await,
-        200,
-        "You sign in with your work account",
-    );
+    let proof = browser.submit("/sign-in", &form).await;
+    assert_says(&proof, 200, crate::directories::PROOF);
+    assert_says(&proof, 200, "Continue with Google");
 }

@@ -14,6 +14,7 @@ use stories::{Client, Platform, Process};
 
 use crate::openid::scene::text;
 
+const JOINS: &str = "the person joins the account in use of";
 /// Django 5.2 has made this hash of `PASSWORD`.
 const HASH: &str =
     "pbkdf2_sha256$1000$saltsaltsaltsaltsalt22$1lzbdliaGmBShRZ9+6mrpIIV5DBN+osJdaeJUUESH3E=";
@@ -101,6 +102,9 @@ impl Site {
         self.write(lines);
         let foreseen = self.run(&[options, &["--dry-run"]].concat()).await;
         let output = self.run(options).await;
+        // Only the dry run names the accounts in use that a line would join.
+        let lines = foreseen.split_inclusive('\n');
+        let foreseen = String::from_iter(lines.filter(|line| !line.contains(JOINS)));
         assert_eq!(foreseen.replace(" This was a dry run: nothing was changed.", ""), output);
         output
     }

@@ -15,7 +15,7 @@ const TOO_LONG: [&str; 11] = [
     "a_review_of_100_000",
     "crawl::offers::",
     "every_other_page_is_free",
-    "four_steps_mix_nobody_up::",
+    "three_steps_mix_nobody_up::",
     "health_follows_real_calls",
     "killing_rabbitmq",
     "no_query_reads_a_row",
@@ -60,7 +60,7 @@ impl Suite {
     pub(super) fn tools(self) -> Option<Tools> {
         match self {
             Self::Main | Self::Ignored | Self::Ci(_) => Some(Tools::up_to(Scope::Main)),
-            Self::All => Some(Tools::up_to(Scope::Directories)),
+            Self::All => Some(Tools::up_to(Scope::Release)),
             Self::Named | Self::Share(_) | Self::Clients | Self::Directories => None,
         }
     }

@@ -6,9 +6,10 @@ use std::{
     process::Command,
 };
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use crate::{
+    cluster::RELEASE,
     programs::{MAVEN, NPM, PIP, PYTHON, Program, complete, downloads},
     progress::step,
 };
@@ -26,6 +27,8 @@ pub enum Source {
     PyPi(&'static str, &'static str, &'static [&'static str]),
     /// The zip file of this version of Keycloak, from Maven Central.
     Keycloak(&'static str),
+    /// The program that `cargo xtask release` has built.
+    LastRelease,
 }
 
 impl Source {
@@ -57,6 +60,11 @@ impl Source {
                 complete(maven.arg(format!("-DoutputDirectory={}", folder.display())))
             })
             .map(|folder| folder.join(format!("keycloak-quarkus-dist-{version}.zip"))),
+            Self::LastRelease => {
+                let program = downloads().with_file_name("releases").join(RELEASE).join("usher");
+                ensure!(program.exists(), "first run `cargo xtask release {RELEASE}`");
+                Ok(program)
+            }
         }
     }
 }

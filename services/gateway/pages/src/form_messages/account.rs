@@ -24,6 +24,7 @@ pub(crate) const SIGN_IN_TO_JOIN: &[Row] = &[
     (Reason(InvalidArgument), "password", "join-wrong-password"),
     (Reason(PasswordChangeRequired), "password", "sign-in-new-password"),
     (Reason(EmailDisputed), "password", "sign-in-disputed"),
+    (Reason(DirectoryRequired), "password", "directory-required"),
     (Reason(TooManyAttempts), "password", "too-many-attempts"),
     (Reason(Busy), "password", "sign-in-busy"),
 ];
@@ -150,8 +151,9 @@ pub(crate) const SOCIAL_PROVIDER: &[Row] = &[
     (Reason(TrialRequired), "draft", "directory-activate.untried"),
 ];
 
-/// Deciding the conflict of a directory.
-pub(crate) const CONFLICT: &[Row] = &[(Reason(EmailTaken), "effects", "conflicts.taken")];
+/// Releasing a work domain.
+pub(crate) const WORK_DOMAIN: &[Row] =
+    &[(Reason(DirectoryDomainTaken), "contents", "work-domains.taken")];
 
 /// Creating, changing or deleting a group mapping.
 pub(crate) const MAPPING: &[Row] = &[
@@ -254,9 +256,10 @@ pub(crate) const SENT_RESET: &[Row] = &[
     (Reason(TooManyAttempts), "actions", "user-reset-too-often"),
     (Reason(UserNotEnrolled), "actions", "user-reset-useless"),
     (Reason(UserSuspended), "actions", "user-reset-useless"),
-    (Reason(DirectoryRequired), "actions", "user-reset-useless"),
+    (Reason(DirectoryRequired), "actions", "user-reset-work.sso"),
     (Reason(EmailDisputed), "actions", "user-reset-useless"),
-    (Reason(ProvisionedByDirectory), "actions", "user-reset-given-up"),
+    (Reason(PermissionMissing), "actions", "user-reset-work.refused"),
+    (Reason(ConflictNotResolved), "actions", "user-reset-work.conflict"),
 ];
 
 /// An invitation that staff resend in the name of its inviter.

@@ -58,6 +58,12 @@ pub(crate) enum DeadEnd {
 }
 
 impl DeadEnd {
+    /// Finds the dead end for a problem. An invitee whom a SCIM deactivation holds is refused like a suspended account.
+    pub fn behind(problem: &Problem) -> Option<Self> {
+        let is_held = problem.metadata.get("account").is_some_and(|state| state == "suspended");
+        if is_held { Some(Self::AccountUnusable) } else { Self::of(problem.reason()) }
+    }
+
     /// Finds the dead end for an error reason; `None` if the reason is not one.
     pub fn of(reason: Reason) -> Option<Self> {
         Some(match reason {
@@ -168,7 +174,7 @@ impl From<DeadEnd> for LinkError {
 
 impl From<Problem> for LinkError {
     fn from(problem: Problem) -> Self {
-        if let Some(end) = DeadEnd::of(problem.reason()) {
+        if let Some(end) = DeadEnd::behind(&problem) {
             return Self::DeadEnd(end);
         }
         // The link and the password, if there was one, were correct. If a service still refuses, the fault is

@@ -46,6 +46,8 @@ struct AcceptForm {
 #[template(path = "invitation/directory.html")]
 struct DirectoryForm {
     link: Link,
+    /// True if the invitee has just given their password, which is not enough.
+    is_after_password: bool,
 }
 
 #[derive(Template)]
@@ -72,7 +74,14 @@ pub(super) fn acceptance(link: &Link) -> Response {
 
 /// The button that leads to the directory.
 pub(super) fn directory(link: &Link) -> Response {
-    allow_redirects(page(StatusCode::OK, DirectoryForm { link: link.clone() }))
+    let content = DirectoryForm { link: link.clone(), is_after_password: false };
+    allow_redirects(page(StatusCode::OK, content))
+}
+
+/// The button that leads to the directory, for an invitee whose password no longer signs them in.
+pub(super) fn directory_after_password(link: &Link) -> Response {
+    let content = DirectoryForm { link: link.clone(), is_after_password: true };
+    allow_redirects(page(StatusCode::UNPROCESSABLE_ENTITY, content))
 }
 
 /// The enrolment form, for a person without a password. It never contains a typed password.

@@ -1,3 +1,4 @@
+use api::Reason;
 use axum::{http::StatusCode, response::Response};
 use gateway_web::{
     Form, FormErrors,
@@ -14,7 +15,7 @@ use crate::{form_messages, second_factor::lead};
 /// Signs the invitee in with the invited address and the typed password.
 ///
 /// Errors: the form again for a wrong password or too many attempts; the enrolment form if the person has no
-/// password yet; the page of their second factor.
+/// password yet; the page of their second factor; the button for SSO if they must use it.
 pub(super) async fn sign_in(
     gateway: &Gateway,
     visitor: &Visitor,
@@ -42,6 +43,9 @@ pub(super) async fn sign_in(
 }
 
 fn refused(link: &Link, problem: Problem) -> LinkError {
+    if problem.reason() == Reason::DirectoryRequired && !link.directory.is_empty() {
+        return forms::directory_after_password(link).into();
+    }
     let show = |errors: FormErrors| forms::sign_in(errors.status(), link, errors);
     show_again(problem, form_messages::SIGN_IN_TO_JOIN, show).map_or_else(Into::into, Into::into)
 }

@@ -11,10 +11,11 @@ use api::{
 use askama::Template;
 use axum::{
     extract::{Path, State},
+    http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    FormErrors, SignedIn, Submitted,
+    SignedIn, Submitted,
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
@@ -26,11 +27,10 @@ use gateway_web::{
 use service::Auth;
 
 use super::{
-    conflicts::{Choice, choices, sides},
+    conflicts::{Choice, choices, is_about_leaving, sides},
     provisioning::Place,
     users::{is_deactivated, is_resumable},
 };
-use crate::form_messages;
 
 #[derive(Template)]
 #[template(path = "platform/conflict.html")]
@@ -41,7 +41,6 @@ struct Question {
     choice: Choice,
     /// The rights and former subjects that pass to the person. `None` if the account does not pass.
     rights: Option<ListSubjectMembershipsResponse>,
-    errors: FormErrors,
 }
 
 impl Question {
@@ -56,49 +55,45 @@ impl Question {
     /// Returns the message of each effect that the decision has.
     fn effects(&self) -> Vec<&'static str> {
         let Self { conflict, account, .. } = self;
-        let is_same = match self.choice.decision {
-            ConflictDecision::SeparateIdentifiers => {
-                return vec!["conflict-separate.effect", "conflict-separate.risk"];
-            }
-            ConflictDecision::NewIdentifiers => {
-                return vec!["conflict-new-ids.effect", "conflict-new-ids.risk"];
-            }
-            decision => decision == ConflictDecision::SamePerson,
-        };
-        let kind = conflict.kind();
-        let has_new_address = !conflict.recorded_email.is_empty();
+        let is_same = self.choice.decision == ConflictDecision::SamePerson;
         let is_linked = account.directory_id == self.place.directory.id;
         let is_provisioned = account.provisioned_by_id == self.place.directory.id;
-        let effects = if kind == Kind::LateDelete {
-            vec![(is_same, "conflict-left.deactivates"), (!is_same, "conflict-different.stays")]
-        } else if is_same {
-            let is_refused_leaver = conflict.is_sso && is_deactivated(account);
-            vec![
+        let is_active_user = !conflict.is_sso && !conflict.is_inactive;
+        let is_refused_leaver = conflict.is_sso && is_deactivated(account);
+        let effects = match conflict.kind() {
+            Kind::LateDelete if is_same => vec![(true, "conflict-left.deactivates")],
+            Kind::LateDelete => vec![(true, "conflict-different.stays")],
+            Kind::Deactivation if is_same => vec![(true, "conflict-left.stays")],
+            Kind::Deactivation => vec![(true, "conflict-stayed.resumes")],
+            _ if is_same => vec![
                 (true, "conflict-same.gets"),
+                (conflict.is_sso, "conflict-same.sso"),
+                (is_active_user, "conflict-same.scim"),
+                (is_active_user && is_linked, "conflict-same.new-link"),
+                (is_active_user && conflict.email != account.email, "conflict-same.address"),
                 (conflict.own_account.is_some(), "conflict-same.record"),
                 (account.email_unverified, "conflict-same.unverified"),
-                (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
-                (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
-                (kind == Kind::Alias, "conflict-same.alias"),
+                (conflict.is_sso && is_linked, "conflict-same.link"),
                 (conflict.is_inactive, "conflict-same.inactive"),
                 (is_refused_leaver && is_provisioned, "conflict-same.deactivated"),
                 (is_refused_leaver && !is_provisioned, "conflict-same.reactivated"),
                 (is_resumable(account), "conflict-same.suspended"),
-            ]
-        } else {
-            let stays = kind == Kind::Alias || conflict.is_predecessor;
-            let moves = kind == Kind::FormerAddress && has_new_address;
-            let may_be_renamed = matches!(kind, Kind::Successor | Kind::FormerAddress);
-            let is_active = account.status() == UserStatus::Active;
-            vec![
-                (stays, "conflict-different.stays"),
-                (moves, "conflict-different.moves"),
-                (!stays && !moves, "conflict-different.suspends"),
-                (may_be_renamed && is_active && !stays && !moves, "conflict-different.active"),
-                (!stays && !moves && is_provisioned, "conflict-different.record"),
-                (conflict.own_account.is_some(), "conflict-different.own"),
-                (conflict.own_account.is_none(), "conflict-different.new"),
-            ]
+            ],
+            _ => {
+                let stays = conflict.is_predecessor;
+                let moves = !stays && !conflict.recorded_email.is_empty();
+                let suspends = !stays && !moves;
+                let is_active = account.status() == UserStatus::Active;
+                vec![
+                    (stays, "conflict-different.stays"),
+                    (moves, "conflict-different.moves"),
+                    (suspends, "conflict-different.suspends"),
+                    (suspends && is_active, "conflict-different.active"),
+                    (suspends && is_provisioned, "conflict-different.record"),
+                    (conflict.own_account.is_some(), "conflict-different.own"),
+                    (conflict.own_account.is_none(), "conflict-different.new"),
+                ]
+            }
         };
         effects.into_iter().filter_map(|(applies, message)| applies.then_some(message)).collect()
     }
@@ -107,7 +102,7 @@ impl Question {
         let values = [
             ("account", &self.account.email),
             ("address", &self.conflict.recorded_email),
-            ("primary", &self.conflict.email),
+            ("claimed", &self.conflict.email),
         ];
         let values = values.map(|(name, value)| (name.to_owned(), value.clone())).into();
         translate_with_all(effect, &values)
@@ -128,7 +123,7 @@ impl Question {
         let Some(choice) = choice else { return Ok(None) };
         let account = conflict.account.clone().ok_or_else(Problem::internal)?;
         let mut rights = None;
-        if choice.decision == ConflictDecision::SamePerson && conflict.kind() != Kind::LateDelete {
+        if choice.decision == ConflictDecision::SamePerson && !is_about_leaving(&conflict) {
             let request = ListSubjectMembershipsRequest {
                 user_id: account.id.clone(),
                 page_size: 100,
@@ -139,7 +134,7 @@ impl Question {
             let mut memberships = gateway.memberships(person.clone());
             rights = Some(memberships.list_subject_memberships(request).await?.into_inner());
         }
-        Ok(Some(Self { place, conflict, account, choice, rights, errors: FormErrors::default() }))
+        Ok(Some(Self { place, conflict, account, choice, rights }))
     }
 }
 
@@ -155,14 +150,14 @@ pub(super) async fn show(
     let decision = parameters.text("decision");
     ensure_valid([parameters.fields])?;
     Ok(match Question::read(&gateway, &person, ids.clone(), &decision).await? {
-        Some(question) => page(question.errors.status(), question),
+        Some(question) => page(StatusCode::OK, question),
         None => to_list(&ids.0, "outdated"),
     })
 }
 
 /// `POST /platform/directories/{id}/conflicts/{conflict_id}`: decides a conflict, and leads to the list (303).
 ///
-/// Errors: 303 to the list if the decision is no longer possible; 422 with the question and the reason.
+/// Errors: 303 to the list if the decision is no longer possible.
 pub(super) async fn resolve(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
@@ -176,15 +171,14 @@ pub(super) async fn resolve(
     let request = ResolveDirectoryConflictRequest { id, decision: question.choice.decision.into() };
     let mut service = gateway.directories(person);
     let outcome = match form.submit(service.resolve_directory_conflict(request)).await {
-        Ok(_) if question.conflict.is_sso => "sso",
-        Ok(_) if question.conflict.kind() == Kind::LateDelete => "late-delete",
-        Ok(_) => "scim",
+        Ok(_) if question.conflict.is_sso && !is_about_leaving(&question.conflict) => "sso",
+        Ok(_) => "done",
         Err(it) if it.is(Reason::ConflictNotFound) || it.is(Reason::ConflictNotResolved) => {
             "outdated"
         }
         Err(rejection) => {
-            let errors = rejection.explain(form_messages::CONFLICT)?;
-            return Ok(page(errors.status(), Question { errors, ..question }));
+            rejection.fail_unless_kept()?;
+            return Ok(page(StatusCode::OK, question));
         }
     };
     Ok(to_list(&directory, outcome))

@@ -95,16 +95,9 @@ pub(super) fn sides(conflict: &DirectoryConflict) -> impl Template {
 impl Sides<'_> {
     fn cause(&self) -> String {
         translate(match self.conflict.kind() {
-            Kind::Successor => "conflict-cause.successor",
-            Kind::FormerAddress => "conflict-cause.former-address",
-            Kind::Renamed => "conflict-cause.renamed",
-            Kind::Alias => "conflict-cause.alias",
-            Kind::Unverified => "conflict-cause.unverified",
-            Kind::Disputed => "conflict-cause.disputed",
-            Kind::Twins => "conflict-cause.twins",
-            Kind::Duplicate => "conflict-cause.duplicate",
             Kind::LateDelete => "conflict-cause.late-delete",
-            Kind::Unspecified => "conflict-cause",
+            Kind::Deactivation => "conflict-cause.deactivation",
+            Kind::Successor | Kind::Unspecified => "conflict-cause",
         })
     }
 
@@ -125,39 +118,33 @@ pub(super) struct Choice {
     pub message: &'static str,
 }
 
-pub(super) fn choices(conflict: &DirectoryConflict) -> Vec<Choice> {
-    use ConflictDecision::{DifferentPerson, NewIdentifiers, SamePerson, SeparateIdentifiers};
+/// Returns true if the question is whether the account's holder has left, and not who gets the account.
+pub(super) fn is_about_leaving(conflict: &DirectoryConflict) -> bool {
+    matches!(conflict.kind(), Kind::LateDelete | Kind::Deactivation)
+}
 
-    let [same, different] = match conflict.kind() {
-        Kind::LateDelete => ["conflict-left", "conflict-stayed"],
-        _ => ["conflict-same", "conflict-different"],
+pub(super) fn choices(conflict: &DirectoryConflict) -> Vec<Choice> {
+    let [same, different] = match is_about_leaving(conflict) {
+        true => ["conflict-left", "conflict-stayed"],
+        false => ["conflict-same", "conflict-different"],
     };
-    let all = [
-        (conflict.can_be_same, SamePerson, "same", same),
-        (conflict.can_be_different, DifferentPerson, "different", different),
-        (
-            conflict.can_be_separate_identifiers,
-            SeparateIdentifiers,
-            "separate",
-            "conflict-separate",
-        ),
-        (conflict.can_be_new_identifiers, NewIdentifiers, "new-ids", "conflict-new-ids"),
+    let both = [
+        (conflict.can_be_same, ConflictDecision::SamePerson, "same", same),
+        (conflict.can_be_different, ConflictDecision::DifferentPerson, "different", different),
     ];
-    let offered = all.into_iter().filter(|(is_offered, ..)| *is_offered);
+    let offered = both.into_iter().filter(|(is_offered, ..)| *is_offered);
     offered.map(|(_, decision, value, message)| Choice { decision, value, message }).collect()
 }
 
 /// Says what to do where the buttons do not help.
 fn next_step(conflict: &DirectoryConflict) -> Option<String> {
-    let has_decision = conflict.can_be_same || conflict.can_be_different;
-    let is_owner = conflict.account.as_ref().is_some_and(|it| it.is_platform_owner);
-    Some(translate(match conflict.kind() {
-        Kind::Disputed => "conflict-next.disputed",
-        Kind::Duplicate if !has_decision => "conflict-next.duplicate",
-        _ if is_owner && !has_decision => "conflict-next.owner",
-        _ if conflict.own_account.is_some() && !conflict.can_be_same => "conflict-next.twins",
-        _ if !conflict.can_be_different => "conflict-next",
-        _ if !conflict.can_be_same && !is_owner => "conflict-next.same",
+    let account = conflict.account.as_ref().filter(|_| !is_about_leaving(conflict))?;
+    Some(translate(match (conflict.can_be_same, conflict.can_be_different) {
+        (false, false) if account.email_dispute.is_some() => "conflict-next.disputed",
+        (false, false) if account.is_platform_owner => "conflict-next.owner",
+        (false, _) if conflict.own_account.is_some() => "conflict-next.twins",
+        (_, false) => "conflict-next",
+        (false, _) if !account.is_platform_owner => "conflict-next.same",
         _ => return None,
     }))
 }

@@ -250,7 +250,8 @@ async fn save(
             .filter(|name| !form.text(name).is_empty());
         // Only the form of a draft has this field.
         let issuer = form.texts("issuer").next().map(|_| "issuer");
-        let paths = FIELDS.into_iter().chain(secrets).chain(issuer);
+        let equal_ids = typed.requires_equal_ids.map(|_| "requires_equal_ids");
+        let paths = FIELDS.into_iter().chain(secrets).chain(issuer).chain(equal_ids);
         let paths = paths.map(str::to_owned).collect();
         let request = UpdateDirectoryRequest {
             directory: Some(typed),
@@ -268,6 +269,9 @@ fn read(form: &Form) -> Directory {
         .text("domains")
         .split(|c: char| c.is_whitespace() || c == ',')
         .filter(|it| !it.is_empty());
+    // Until somebody changes this box, the service chooses the value by the issuer.
+    let requires_equal_ids = Some(!text("requires_equal_ids").is_empty())
+        .filter(|is_ticked| *is_ticked == text("stored_equal_ids").is_empty());
     Directory {
         etag: text("etag"),
         display_name: text("display_name"),
@@ -277,6 +281,7 @@ fn read(form: &Form) -> Directory {
         client_secret_expires_on: text("client_secret_expires_on"),
         domains: domains.map(|it| it.trim_start_matches('@').to_owned()).collect(),
         trusts_mfa: !text("trusts_mfa").is_empty(),
+        requires_equal_ids,
         ldap_url: text("ldap_url"),
         ldap_bind_name: text("ldap_bind_name"),
         ldap_password: form.text("ldap_password").to_owned(),

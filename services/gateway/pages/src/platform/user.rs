@@ -55,6 +55,8 @@ struct OneUser {
     notice: Option<String>,
     profile: Profile,
     user: User,
+    /// True if the account's address is at a work domain.
+    has_work_address: bool,
     sign_in: SignInStatus,
     /// The name of the directory that the person signs in with, or that has provisioned them. May be empty.
     directory: String,
@@ -79,11 +81,10 @@ impl OneUser {
     ) -> Result<Self, Problem> {
         let mut users = gateway.users(person.clone());
         let (tabs, user) = tokio::try_join!(tabs(gateway, person, "users"), async {
-            Ok(users
-                .get_user(GetUserRequest { id: id.to_owned(), ..Default::default() })
-                .await?
-                .into_inner())
+            let request = GetUserRequest { id: id.to_owned(), show_email_doubt: true };
+            Ok(users.get_user(request).await?.into_inner())
         })?;
+        let has_work_address = user.is_email_in_doubt();
         let user = user.user.ok_or_else(Problem::internal)?;
         let status = async {
             if user.status() == UserStatus::Disposed {
@@ -117,6 +118,7 @@ impl OneUser {
             tabs,
             notice: None,
             profile,
+            has_work_address,
             sign_in,
             directory,
             sign_ins,
@@ -175,8 +177,13 @@ impl OneUser {
     }
 
     /// Returns true if a new password would let the person in.
-    fn may_send_reset(&self) -> bool {
+    fn can_reset(&self) -> bool {
         self.is_active() && self.user.email_dispute.is_none() && !self.needs_sso()
+    }
+
+    /// Returns true if the reader may send a reset. At a work domain, they thereby vouch for the mailbox.
+    fn may_send_reset(&self) -> bool {
+        self.can_reset() && (self.is_manager() || !self.has_work_address)
     }
 
     /// Returns true if the signed-in person may give the account another address.

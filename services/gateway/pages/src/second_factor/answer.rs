@@ -1,26 +1,40 @@
 use api::{
     Reason,
     identity::v1::{
-        AnswerFactorChallengeRequest, CompleteFactorChallengeRequest, FactorChallenge, FactorGoal,
-        FactorStep, RevokeOtherSessionsRequest, answer_factor_challenge_request::Answer,
+        AnswerFactorChallengeRequest, BeginSocialSignInRequest, CompleteFactorChallengeRequest,
+        FactorChallenge, FactorGoal, FactorStep, RevokeOtherSessionsRequest,
+        answer_factor_challenge_request::Answer,
     },
     organisation::v1::SignInFactor,
 };
+use askama::Template;
 use axum::{
     extract::State,
+    http::StatusCode,
     response::{IntoResponse, Redirect, Response},
 };
 use gateway_web::{
     Form,
     form_rejection::show_again,
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
-    second_factor,
+    page, second_factor,
     session::{NewSession, Session},
 };
 use service::Auth;
 
 use super::{Question, ReturnTo, ask, begin, over, read, send_code};
-use crate::form_messages;
+use crate::{directory, form_messages, social};
+
+/// The answer of a person who cannot prove that an account is theirs.
+const CANNOT_PROVE: &str = "cannot-prove";
+
+/// The page that follows the answer [`CANNOT_PROVE`].
+#[derive(Template)]
+#[template(path = "second_factor/decision_pending.html")]
+struct DecisionPending {
+    /// The page on which the person signs in after the decision.
+    again: String,
+}
 
 /// `POST /second-factor`: answers a step, or sends its code. Shows the next step, or leads on if none is left (303).
 ///
@@ -51,7 +65,7 @@ pub(crate) async fn sign_in_with_passkey(
     if challenge.step() != FactorStep::Done {
         return super::lead(gateway, &challenge.token, ReturnTo::of(form)).await;
     }
-    let question = Question::new(challenge, ReturnTo::of(form));
+    let question = Question::new(gateway, challenge, ReturnTo::of(form)).await;
     finish(gateway, visitor, earlier, form, question).await
 }
 
@@ -63,7 +77,7 @@ async fn take_step(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let token = &visitor.challenge_token;
-    let mut question = Question::new(read(gateway, token).await?, return_to);
+    let mut question = Question::new(gateway, read(gateway, token).await?, return_to).await;
     form.text("method").clone_into(&mut question.method);
     question.remember = !form.text("remember").is_empty();
     form.text("display_name").trim().clone_into(&mut question.display_name);
@@ -71,11 +85,18 @@ async fn take_step(
         question.is_sent_again = question.challenge.code_sent;
         return send_code(gateway, question).await;
     }
+    if !form.text("provider").is_empty() && question.challenge.step() == FactorStep::Password {
+        return lead_to_provider(gateway, visitor, form.text("provider"), question).await;
+    }
 
     if let Some(answer) =
         typed_answer(form).filter(|_| question.challenge.step() != FactorStep::Done)
     {
         match submit(gateway, visitor, token, answer, &question.display_name).await {
+            Ok(_) if form.text("answer") == CANNOT_PROVE => {
+                let again = directory::starting_page(&question.return_to.next, false);
+                return Ok(page(StatusCode::OK, DecisionPending { again }));
+            }
             Ok(challenge) => question.challenge = challenge,
             // The form was sent twice, or another tab has gone on.
             Err(problem) if problem.reason() == Reason::ChallengeStepWrong => {
@@ -85,7 +106,7 @@ async fn take_step(
                 if form.text("answer") == "phone" {
                     form.text("phone").clone_into(&mut question.challenge.phone);
                 }
-                let rows = if form.text("answer") == "password" {
+                let rows = if form.text("answer") == "password" && form.text("passkey").is_empty() {
                     &form_messages::password("password")[..]
                 } else {
                     form_messages::FACTOR
@@ -104,6 +125,26 @@ async fn take_step(
     }
 }
 
+/// Leads to a social provider, at which the person proves that the account is theirs (303).
+async fn lead_to_provider(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    provider_id: &str,
+    question: Question,
+) -> Result<Response, Problem> {
+    let request = BeginSocialSignInRequest {
+        provider_id: provider_id.to_owned(),
+        challenge_token: visitor.challenge_token.clone(),
+        ..Default::default()
+    };
+    let own = gateway.peers.own().await?;
+    social::lead(gateway, own, visitor, request, &question.return_to).await.or_else(|problem| {
+        show_again(problem, form_messages::TO_SOCIAL_PROVIDER, |errors| {
+            Question { errors, ..question }.show()
+        })
+    })
+}
+
 /// Returns the answer in a form. Its hidden field `answer` names the field that has it.
 fn typed_answer(form: &Form) -> Option<Answer> {
     let text = |name| form.text(name).to_owned();
@@ -113,6 +154,7 @@ fn typed_answer(form: &Form) -> Option<Answer> {
         "code" => Answer::Code(text("code")),
         "phone" => Answer::Phone(form.text("phone").trim().to_owned()),
         "new-account" => Answer::NewAccount(true),
+        CANNOT_PROVE => Answer::CannotProve(true),
         _ => return None,
     })
 }

@@ -1,9 +1,14 @@
-use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
+use api::identity::v1::{
+    FactorChallenge, FactorGoal, FactorKind, FactorStep, SocialProviderChoice,
+};
 use askama::Template;
 use axum::response::Response;
 use gateway_web::{
     FormErrors,
-    http::security_headers::{allow_redirects, allow_script},
+    http::{
+        clients::Gateway,
+        security_headers::{allow_redirects, allow_script},
+    },
     page, request_context,
     second_factor::{PATH, allow_passkeys},
     session::path_with_next,
@@ -33,12 +38,23 @@ pub(super) struct Question {
     pub display_name: String,
     /// True if the person has just asked for another code.
     pub is_sent_again: bool,
+    /// The social providers at which the person can prove that the account is theirs.
+    pub providers: Vec<SocialProviderChoice>,
     pub help_contact: String,
     pub errors: FormErrors,
 }
 
 impl Question {
-    pub(super) fn new(challenge: FactorChallenge, return_to: ReturnTo) -> Self {
+    pub(super) async fn new(
+        gateway: &Gateway,
+        challenge: FactorChallenge,
+        return_to: ReturnTo,
+    ) -> Self {
+        let mut providers = Vec::new();
+        if !challenge.social_provider_ids.is_empty() {
+            providers = gateway.sign_in_options("").await.social_providers;
+            providers.retain(|provider| challenge.social_provider_ids.contains(&provider.id));
+        }
         Self {
             challenge,
             return_to,
@@ -46,6 +62,7 @@ impl Question {
             method: String::new(),
             display_name: String::new(),
             is_sent_again: false,
+            providers,
             help_contact: help_contact(),
             errors: FormErrors::default(),
         }
@@ -71,8 +88,14 @@ impl Question {
         challenge.email_unverified && challenge.step() == FactorStep::Code && !challenge.by_phone
     }
 
+    /// Returns true if an SSO sign-in has met an account in use, whose holder must prove that it is theirs.
+    fn asks_for_proof(&self) -> bool {
+        self.challenge.proves_holder && self.challenge.step() == FactorStep::Password
+    }
+
     fn heading(&self) -> String {
         translate(match self.challenge.step() {
+            FactorStep::Password if self.asks_for_proof() => "holder-proof",
             FactorStep::Code if self.confirms_address() => "factor-confirm-address",
             FactorStep::Code => "factor-code",
             FactorStep::Phone => "factor-phone",

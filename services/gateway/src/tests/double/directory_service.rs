@@ -31,6 +31,19 @@ answering!(DirectoryService as services {
         services.0.lock().unwrap().conflicts.clone();
     resolve_directory_conflict(ResolveDirectoryConflictRequest) -> ResolveDirectoryConflictResponse =
         ResolveDirectoryConflictResponse {};
+    list_vouchable_accounts(ListVouchableAccountsRequest) -> ListVouchableAccountsResponse =
+        services.0.lock().unwrap().vouchable.clone();
+    vouch_for_accounts(VouchForAccountsRequest) -> VouchForAccountsResponse = {
+        let vouches = services.kept::<VouchForAccountsRequest>().vouches.into_iter();
+        let outdated = vouches.filter(|vouch| vouch.etag == "old");
+        VouchForAccountsResponse { skipped_user_ids: outdated.map(|vouch| vouch.user_id).collect() }
+    };
+    list_work_domains(ListWorkDomainsRequest) -> ListWorkDomainsResponse = ListWorkDomainsResponse {
+        work_domains: vec![WorkDomain { domain: "former.example".to_owned() }],
+        next_page_token: "w2".to_owned(),
+    };
+    release_work_domain(ReleaseWorkDomainRequest) -> ReleaseWorkDomainResponse =
+        ReleaseWorkDomainResponse {};
     finish_directory_sign_in(FinishDirectorySignInRequest) -> FinishDirectorySignInResponse =
         FinishDirectorySignInResponse { failure: DirectoryFailure::OtherPerson.into(), ..Default::default() };
     check_directory(CheckDirectoryRequest) -> CheckDirectoryResponse =

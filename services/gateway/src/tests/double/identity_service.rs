@@ -24,7 +24,13 @@ impl UserService for FakeServices {
     ) -> Answer<identity::GetUserResponse> {
         self.note("GetUser", &request.get_ref().id, &request)?;
         let user = self.person().user.or(self.user());
-        Ok(Response::new(identity::GetUserResponse { user, ..Default::default() }))
+        let is_email_in_doubt =
+            request.get_ref().show_email_doubt.then(|| self.person().has_work_address);
+        Ok(Response::new(identity::GetUserResponse {
+            user,
+            is_email_in_doubt,
+            ..Default::default()
+        }))
     }
 
     async fn get_current_user(

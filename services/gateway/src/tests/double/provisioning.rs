@@ -62,7 +62,7 @@ fn status() -> GetScimStatusResponse {
         ..refused.clone()
     };
     GetScimStatusResponse {
-        identifier_relation: api::identity::v1::IdentifierRelation::Separate.into(),
+        waiting_users: 12,
         url: URL.to_owned(),
         tokens: vec![ScimToken::default()],
         active_users: 70,

@@ -4,14 +4,14 @@ use kernel::{EmailAddress, Fields, Time};
 use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
 use service::Caller;
 
-use super::directory_reach::AddressPolicy;
+use super::work_addresses::{changed_fields, require_own_address};
 use crate::{
     Identity,
     entity::ticket::{self, Column, Purpose},
     error::Error,
     foundation::{
         email_addresses::{free_address, set_addresses},
-        events::publish_fields,
+        events::publish_names,
         links::{
             parse_token, revocation, send,
             single_use::{self, find_by_token, require_pending, use_link},
@@ -42,14 +42,13 @@ pub(crate) async fn confirm(
     let now = identity.clock.now();
     require_pending(&found, now)?;
     let email = EmailAddress::parse(&found.address).map_err(|_| Error::LinkInvalid)?;
-    let policy = AddressPolicy::fetch(identity, caller.subject).await?;
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
     let mut after = user.clone();
     let mut is_back = false;
     if found.purpose == Purpose::Email {
-        policy.require(&tx, &user, &email).await?;
+        require_own_address(&tx, &user).await?;
         free_address(identity, &tx, &email, user.id).await?;
         is_back = end_undo_links_since(&tx, user.id, &email, now).await?;
         if after.recovery_email == email.as_str() {
@@ -61,7 +60,8 @@ pub(crate) async fn confirm(
     }
     set_addresses(&tx, &user, &after, now).await?;
     revocation::end_elsewhere(&tx, &after, now).await?;
-    publish_fields(identity, &tx, UserChange::Email, &user, &after, Some(caller)).await?;
+    let fields = changed_fields(&tx, &user, &after).await?;
+    publish_names(identity, &tx, UserChange::Email, user.id, fields, Some(caller)).await?;
     if is_back {
         tx.commit().await?;
         return Ok(ConfirmEmailResponse {});

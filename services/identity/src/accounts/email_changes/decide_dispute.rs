@@ -7,7 +7,7 @@ use crate::{
     Identity,
     entity::user,
     error::Error,
-    foundation::{links::send_password_link, permissions::require_manager},
+    foundation::{links::send_vouched_link, permissions::require_manager},
 };
 
 /// Decides which of two addresses gets an account. It gets a password reset link.
@@ -41,7 +41,7 @@ pub(crate) async fn decide_dispute(
         return Err(Fields::rejected("email", expected).into());
     }
     let user = end(identity, &tx, &user, &email, Some(caller)).await?;
-    send_password_link(identity, &tx, &user).await?;
+    send_vouched_link(identity, &tx, &user).await?;
     tx.commit().await?;
     Ok(DecideEmailDisputeResponse { user: Some(user.into()) })
 }

@@ -6,7 +6,7 @@
 //! | State | Begins | Ends |
 //! |---|---|---|
 //! | waiting | when the earlier address undoes the change | after 24 hours: the earlier address gets the account |
-//! | undecided | when the present address objects, an administrator suspends the account, or it has a directory or an address at one | when an administrator or an operator decides |
+//! | undecided | when the present address objects, an administrator suspends the account, or it has a directory or a work address | when an administrator or an operator decides |
 //!
 //! Until the end, nobody can sign in or choose a new password. Then the address that gets the account also gets a
 //! password reset link. Each address gets an email about what happens to it.
@@ -17,18 +17,19 @@ use kernel::{Duration, EmailAddress, Uuid};
 use sea_orm::{ExprTrait as _, entity::prelude::*};
 use service::Caller;
 
+use super::work_addresses::changed_fields;
 use crate::{
     Identity,
     authentication::authenticators::sign_in_methods::remove_links,
     entity::{
-        directory_domain,
+        domain_claim,
         ticket::{self, Column, Purpose},
         user,
     },
     error::Error,
     foundation::{
         email_addresses::{find_invited_holder, free_address, set_addresses},
-        events::publish_fields,
+        events::{publish_fields, publish_names},
         links::{send, single_use},
     },
 };
@@ -53,7 +54,7 @@ pub(crate) async fn begin(
     // A leaver must not get out of their directory, only because their closed mailbox cannot object.
     let has_directory = user.needs_directory()
         || user.provisioned_by.is_some()
-        || !user.is_platform_owner && directory_domain::holder(tx, user).await?.is_some();
+        || !user.is_platform_owner && domain_claim::is_work_address(tx, &user.email).await?;
     let is_undecided = user.is_disputed() && user.dispute_ends_at.is_none() || has_directory;
     let after = user::Model {
         former_email: former.into(),
@@ -132,7 +133,8 @@ pub(crate) async fn end(
     )
     .await?;
     tell(identity, tx, user, loser).await?;
-    publish_fields(identity, tx, UserChange::Email, user, &after, by).await?;
+    let fields = changed_fields(tx, user, &after).await?;
+    publish_names(identity, tx, UserChange::Email, user.id, fields, by).await?;
     Ok(user::Model { updated_at: std::cmp::max(now, user.updated_at), ..after })
 }
 

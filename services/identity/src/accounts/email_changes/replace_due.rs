@@ -8,6 +8,7 @@ use crate::{
     Identity,
     authentication::authenticators::sign_in_methods::remove_links,
     entity::{
+        domain_claim::is_work_address,
         ticket::{self, Column, Purpose},
         user,
     },
@@ -15,7 +16,7 @@ use crate::{
     foundation::{
         email_addresses::{free_address, set_addresses},
         events::publish_names,
-        links::{revocation, send, send_password_link, single_use},
+        links::{revocation, send, send_vouched_link, single_use},
     },
 };
 
@@ -77,8 +78,11 @@ async fn change(
     set_addresses(tx, &user, &after, now).await?;
     revocation::end_all(tx, user.id, now).await?;
     remove_links(identity, tx, &after, None).await?;
-    send_password_link(identity, tx, &after).await?;
+    send_vouched_link(identity, tx, &after).await?;
     let mut fields = vec!["email".to_owned(), "email_replacement".to_owned()];
+    if is_work_address(tx, &user.email).await? {
+        fields.push("reassigned_email".to_owned());
+    }
     if user.is_email_unverified {
         // The mailbox may be a stranger's. An undo link would give them the account with all that it gains meanwhile.
         fields.push("unverified_email".to_owned());

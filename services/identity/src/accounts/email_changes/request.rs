@@ -2,7 +2,7 @@ use api::identity::v1::{AccountMail, RequestEmailChangeRequest, RequestEmailChan
 use kernel::{EmailAddress, Fields, Malformed};
 use service::Caller;
 
-use super::directory_reach::AddressPolicy;
+use super::work_addresses::require_own_address;
 use crate::{
     Identity,
     authentication::{
@@ -41,7 +41,6 @@ pub(crate) async fn request(
     let verified = identity.require_presence(caller, from, &password).await?;
     // The mailbox gets the codes, so its change needs the present factor.
     require_recent_factor(identity, caller).await?;
-    let policy = AddressPolicy::fetch(identity, caller.subject).await?;
     let purpose = if is_recovery { Purpose::RecoveryEmail } else { Purpose::Email };
     let by = caller.subject.to_string();
     let retry_after = admit(identity, purpose, email.as_str(), &by).await?;
@@ -52,12 +51,12 @@ pub(crate) async fn request(
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
     let link = ticket::Model {
         user_id: Some(caller.subject),
-        ..ticket::Model::new(id, purpose, email.clone().into(), now)
+        ..ticket::Model::new(id, purpose, email.into(), now)
     };
     let tx = identity.database.begin().await?;
     let user = lock_own(&tx, caller, verified, now).await?;
     if !is_recovery {
-        policy.require(&tx, &user, &email).await?;
+        require_own_address(&tx, &user).await?;
     }
     if user.email == link.address {
         return Err(Fields::rejected("email", Malformed("another address than yours")).into());

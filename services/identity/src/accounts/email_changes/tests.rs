@@ -1,6 +1,6 @@
 //! Tests of changed addresses.
 
-use api::{identity::v1::*, organisation::v1::PasswordAccountPolicy};
+use api::identity::v1::*;
 use kernel::Duration;
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, QueryFilter as _, QueryOrder as _, entity::prelude::*};
@@ -17,9 +17,11 @@ use crate::{
 
 testkit::on_both_databases!(
     #[long_on_postgres]
-    require_sso_does_not_stop_an_undo,
-    #[long_on_postgres]
-    require_sso_keeps_an_own_address_at_its_directory,
+    only_staff_let_an_undo_take_an_account_from_a_work_domain,
+    only_the_platform_owner_changes_their_own_work_address,
+    a_work_mailbox_undoes_nothing,
+    a_work_mailbox_can_object_to_a_replacement,
+    a_replacement_revokes_invitations_and_vouches_for_the_new_mailbox,
     #[long_on_postgres]
     a_new_address_counts_after_its_confirmation,
     the_earliest_undo_link_wins,
@@ -309,44 +311,121 @@ async fn with_directory(mut test_infra: TestInfra) -> TestService {
     fixture
 }
 
-fn require_sso(fixture: &TestService) {
-    fixture.organisations().sign_in_policy.set_password_accounts(PasswordAccountPolicy::Refused);
+/// Makes the domain of [`STAFF`] a work domain, or an ordinary one.
+async fn set_work_domain(fixture: &TestService, is_work_domain: bool) {
+    use crate::entity::domain_claim::{Column, Entity};
+    let update = Entity::update_many().col_expr(Column::IsReleased, Expr::value(!is_work_domain));
+    update.exec(fixture.database.write()).await.unwrap();
 }
 
-async fn require_sso_keeps_an_own_address_at_its_directory(test_infra: TestInfra) {
-    let fixture = with_directory(test_infra).await;
-    let ada = sign_in(&fixture, STAFF.0).await;
-    request(&ada, NEW, false).await.unwrap();
-    let earlier = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
-    fixture.organisations().policy_failure = Some(tonic::Code::Internal);
-    confirm(&ada, &earlier).await.unwrap_err();
-    fixture.organisations().policy_failure = None;
+/// Counts the events that revoke the invitations to a former address.
+async fn reassignments(fixture: &TestService) -> usize {
+    let events = db::outbox::Entity::find()
+        .filter(db::outbox::Column::RoutingKey.eq("identity.user.changed.v1"));
+    let events = events.all(fixture.database.read()).await.unwrap();
+    let fields = events.iter().flat_map(|row| UserChanged::decode(&*row.payload).unwrap().fields);
+    fields.filter(|field| field == "reassigned_email").count()
+}
 
-    require_sso(&fixture);
-    assert_eq!(reason(confirm(&ada, &earlier).await), "DIRECTORY_REQUIRED");
-    assert_eq!(reason(request(&ada, "ada@home.example", false).await), "DIRECTORY_REQUIRED");
-    change_of(&fixture, STAFF.0, "recovery@home.example", true).await;
-    change_of(&fixture, STAFF.0, "lovelace@staff.example", false).await;
+/// Confirms a new address of a person. Returns the email to their present one.
+async fn add(fixture: &TestService, who: &str, email: &str, is_recovery: bool) -> [String; 2] {
+    let caller = sign_in(fixture, who).await;
+    request(&caller, email, is_recovery).await.unwrap();
+    let purpose = if is_recovery { Purpose::RecoveryEmail } else { Purpose::Email };
+    let link = mail(fixture, purpose, AccountMail::EmailConfirmation).await;
+    confirm(&caller, &token(&link)).await.unwrap();
+    let mut notice = mail(fixture, Purpose::UndoEmail, AccountMail::EmailChanged).await;
+    let new_address = notice.variables.remove("new_address").unwrap();
+    assert!(notice.variables.is_empty(), "it has no link");
+    [notice.template, new_address]
+}
 
+async fn replace(fixture: &TestService, email: &str) {
     let replacement = ReplaceEmailRequest {
-        user_id: fixture.id_of("lovelace@staff.example").await,
-        email: NEW.to_owned(),
+        user_id: fixture.id_of(STAFF.0).await,
+        email: email.to_owned(),
         password: OWNER.1.to_owned(),
     };
-    owner(&fixture).await.links().replace_email(replacement).await.unwrap();
-    change(&fixture, "owner@staff.example", false).await;
-    change_of(&fixture, "owner@staff.example", "owner@home.example", false).await;
+    owner(fixture).await.links().replace_email(replacement).await.unwrap();
 }
 
-async fn require_sso_does_not_stop_an_undo(test_infra: TestInfra) {
+async fn only_the_platform_owner_changes_their_own_work_address(test_infra: TestInfra) {
     let fixture = with_directory(test_infra).await;
+    let ada = sign_in(&fixture, STAFF.0).await;
+    set_work_domain(&fixture, false).await;
+    request(&ada, NEW, false).await.unwrap();
+    let earlier = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
+
+    set_work_domain(&fixture, true).await;
+    assert_eq!(reason(confirm(&ada, &earlier).await), "DIRECTORY_REQUIRED");
+    for email in ["ada@home.example", "lovelace@staff.example"] {
+        assert_eq!(reason(request(&ada, email, false).await), "DIRECTORY_REQUIRED");
+    }
+    let recovery = "recovery@home.example";
+    assert_eq!(add(&fixture, STAFF.0, recovery, true).await, ["work-address", recovery]);
+
+    change(&fixture, "owner@staff.example", false).await;
+    assert_eq!(reassignments(&fixture).await, 0);
+    assert_eq!(add(&fixture, "owner@staff.example", NEW, false).await, ["work-address", NEW]);
+    assert_eq!(reassignments(&fixture).await, 1);
+}
+
+async fn a_work_mailbox_undoes_nothing(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    set_work_domain(&fixture, false).await;
+    let of_recovery = change_of(&fixture, STAFF.0, "recovery@home.example", true).await;
+    set_work_domain(&fixture, true).await;
+    assert_eq!(reason(undo(&fixture, &of_recovery).await), "LINK_EXPIRED");
+
+    set_work_domain(&fixture, false).await;
+    let link_token = change_of(&fixture, STAFF.0, NEW, false).await;
+    set_work_domain(&fixture, true).await;
+    assert_eq!(reason(undo(&fixture, &link_token).await), "LINK_EXPIRED");
+    let found =
+        fixture.links().inspect_challenge_link(InspectChallengeLinkRequest { link_token }).await;
+    assert_eq!(found.unwrap().into_inner().challenge.unwrap().state(), ChallengeState::Expired);
+    sign_in(&fixture, NEW).await;
+}
+
+async fn a_work_mailbox_can_object_to_a_replacement(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    replace(&fixture, NEW).await;
+    let warning = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
+    undo(&fixture, &token(&warning)).await.unwrap();
+    assert!(ticket::replacements().one(fixture.database.read()).await.unwrap().is_none());
+}
+
+async fn a_replacement_revokes_invitations_and_vouches_for_the_new_mailbox(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    replace(&fixture, "lovelace@staff.example").await;
+    fixture.pass(Duration::hours(24));
+    testkit::eventually("the new address counts", async || {
+        (reassignments(&fixture).await == 1).then_some(())
+    })
+    .await;
+    let notice = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
+    assert_eq!([&notice.template, &notice.recipient_email], ["work-address", STAFF.0]);
+    let link = mail(&fixture, Purpose::Password, AccountMail::PasswordReset).await;
+    assert_eq!(link.template, "password-reset");
+}
+
+async fn only_staff_let_an_undo_take_an_account_from_a_work_domain(test_infra: TestInfra) {
+    const THIEF: &str = "thief@staff.example";
+    let fixture = with_directory(test_infra).await;
+    set_work_domain(&fixture, false).await;
     change_of(&fixture, STAFF.0, NEW, false).await;
-    require_sso(&fixture);
-    let link = change_of(&fixture, NEW, "thief@staff.example", false).await;
+    set_work_domain(&fixture, true).await;
+    let link = change_of(&fixture, NEW, THIEF, false).await;
     undo(&fixture, &link).await.unwrap();
-    assert_eq!(reason(fixture.sign_in(("thief@staff.example", OWNER.1)).await), "EMAIL_DISPUTED");
+    assert_eq!(reason(fixture.sign_in((THIEF, OWNER.1)).await), "EMAIL_DISPUTED");
     // Otherwise a member could leave the directory by undoing their own move to it.
-    let thief = kernel::EmailAddress::parse("thief@staff.example").unwrap();
-    let account = crate::entity::user::of_email(&thief).one(fixture.database.read()).await.unwrap();
-    assert_eq!(account.unwrap().dispute_ends_at, None, "only staff end the dispute");
+    let thief = kernel::EmailAddress::parse(THIEF).unwrap();
+    let account = user::of_email(&thief).one(fixture.database.read()).await.unwrap().unwrap();
+    assert_eq!(account.dispute_ends_at, None, "only staff end the dispute");
+    let objection = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailReclaimed).await;
+    undo(&fixture, &token(&objection)).await.unwrap();
+
+    let decision = DecideEmailDisputeRequest { id: account.id.to_string(), email: NEW.to_owned() };
+    fixture.manager().users().decide_email_dispute(decision).await.unwrap();
+    assert_eq!(reassignments(&fixture).await, 1);
 }

@@ -15,8 +15,9 @@ use crate::{
         email_addresses::set_addresses,
         events::publish_fields,
         links::{
-            is_undo_obsolete, parse_token, send_password_link,
+            parse_token, send_password_link,
             single_use::{self, find_by_token, require_pending, use_link},
+            work_mailboxes::may_undo,
         },
     },
 };
@@ -25,10 +26,10 @@ use crate::{
 ///
 /// | The link went to | It |
 /// |---|---|
-/// | an earlier address | begins a dispute with the present one ([`disputes`]) |
 /// | the present address, before the platform owner replaces it | stops that, and does nothing else |
 /// | the present address, during a dispute | objects, so that an administrator must decide |
-/// | the present address, which SSO has linked or SCIM has given up since | has expired |
+/// | a work domain, or the present address that SSO has linked since | has expired |
+/// | an earlier address | begins a dispute with the present one ([`disputes`]) |
 /// | the present address | removes the recovery address that was added |
 ///
 /// The change of an address needed the password, so a stranger may know it. Therefore all sessions end, and the
@@ -49,7 +50,7 @@ pub(crate) async fn undo(
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
-    if is_undo_obsolete(&tx, &found, &user).await? {
+    if !may_undo(&tx, &found, &user).await? {
         return Err(Error::LinkExpired);
     }
     if !found.replacement.is_empty() {

@@ -7,13 +7,12 @@ use tonic::Status;
 use crate::{
     Identity, NAME,
     accounts::email_changes::disputes,
-    authentication::sign_in::reset_link,
     entity::{
         directory_binding,
         ticket::{self, Purpose},
         user,
     },
-    foundation::links::link_token,
+    foundation::links::{link_token, work_mailboxes::PRINTED},
 };
 
 /// Returns a link with which a person can choose a new password, for an operator who has access to the
@@ -60,7 +59,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     directory_binding::unlink(&tx, user::Column::Id.eq(user.id), now).await?;
     let link = ticket::Model {
         user_id: Some(user.id),
-        state: reset_link::PRINTED.to_owned(),
+        state: PRINTED.to_owned(),
         ..ticket::Model::new(id, Purpose::Password, email.into(), now)
     };
     ticket::Entity::insert(link.into_active_model()).exec_without_returning(&*tx).await?;

@@ -19,7 +19,7 @@ use crate::{
 /// The answer does not reveal whether there is such an account. So the work is the same in both cases: one ticket and
 /// one event. The mailer learns from [`crate::accounts::users::get_mail`] that an unknown address gets no email. An
 /// account of a directory gets none either. A person who has not enrolled gets the link of their pending invitation
-/// instead.
+/// instead. The email to a work domain may have no link ([`crate::foundation::links::work_mailboxes`]).
 ///
 /// If the address must wait for its next email ([`admit`]), the answer is the same, too. The last link still works in
 /// that time, so nobody is locked out. The recovery address of an account gets the link as well.

@@ -5,14 +5,18 @@ use service::Caller;
 
 use crate::{
     Identity,
+    authentication::sign_in::sso_required,
     entity::{
-        scim_user::given_up_addresses,
+        directory_conflict, domain_claim,
         ticket::Purpose,
         user::{self, Status},
     },
     error::Error,
     foundation::{
-        events::publish_names, idempotency::request_key, links, permissions::require_support,
+        events::publish_names,
+        idempotency::request_key,
+        links,
+        permissions::{require_manager, require_support},
     },
 };
 
@@ -20,8 +24,10 @@ use crate::{
 ///
 /// It counts like a link that the person has asked for ([`links::admit`]).
 ///
-/// Needs `users.support` or `users.manage` at the platform. Events: `identity.account.mail.v1`,
-/// `identity.user.changed.v1`.
+/// Needs `users.support` or `users.manage` at the platform. At a work domain, the caller vouches that the mailbox is
+/// still the holder's. That needs `users.manage`, and no conflict may name the account.
+///
+/// Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
 pub(crate) async fn send(
     identity: &Identity,
     caller: &Caller,
@@ -39,6 +45,13 @@ pub(crate) async fn send(
         return Ok(first);
     }
     let user = resettable(user::Entity::find_by_id(id).one(identity.database.read()).await?)?;
+    let is_vouched = domain_claim::is_work_address(identity.database.read(), &user.email).await?;
+    if is_vouched {
+        require_manager(identity, caller).await?;
+    }
+    if sso_required::fetch(identity, &user).await? {
+        return Err(Error::DirectoryRequired);
+    }
     let by = caller.subject.to_string();
     let retry_after = links::admit(identity, Purpose::Password, &user.email, &by).await?;
     if !retry_after.is_zero() {
@@ -50,10 +63,13 @@ pub(crate) async fn send(
         return Ok(first);
     }
     let user = resettable(user::lock(&tx, id).await?)?;
-    if given_up_addresses::is_address_given_up(&tx, &user).await? {
-        return Err(Error::ProvisionedByDirectory);
+    if !is_vouched {
+        links::send_password_link(identity, &tx, &user).await?;
+    } else if directory_conflict::names(&tx, &user).await? {
+        return Err(Error::ConflictOpen);
+    } else {
+        links::send_vouched_link(identity, &tx, &user).await?;
     }
-    links::send_password_link(identity, &tx, &user).await?;
     let fields = vec!["password_reset".to_owned()];
     publish_names(identity, &tx, UserChange::Updated, id, fields, Some(caller)).await?;
     Ok(key.commit(tx, SendPasswordResetResponse {}).await?)

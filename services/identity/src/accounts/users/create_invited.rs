@@ -17,7 +17,7 @@ use service::{Caller, RequestKey, batch};
 use super::activation::new_row;
 use crate::{
     Identity,
-    entity::{scim_user::given_up_addresses, user},
+    entity::user,
     error::Error,
     foundation::{device::network::ClientNetwork, idempotency::request_key},
 };
@@ -46,7 +46,7 @@ pub(crate) async fn create_invited(
     let wanted = read(&mut fields, "", request).into_iter().collect();
     require_valid_and_allowed(caller, fields)?;
     let accounts = replay_or_create(identity, key, wanted).await?;
-    Ok(CreateInvitedUserResponse { user: describe(identity, accounts).await?.pop() })
+    Ok(CreateInvitedUserResponse { user: accounts.into_iter().next().map(User::from) })
 }
 
 /// Returns the accounts of up to 100 addresses, and creates missing ones like [`create_invited`].
@@ -66,16 +66,7 @@ pub(crate) async fn create_many(
     let wanted = requests.into_iter().enumerate().filter_map(read).collect();
     require_valid_and_allowed(caller, fields)?;
     let accounts = replay_or_create(identity, key, wanted).await?;
-    Ok(BatchCreateInvitedUsersResponse { users: describe(identity, accounts).await? })
-}
-
-async fn describe(identity: &Identity, accounts: Vec<user::Model>) -> Result<Vec<User>, DbErr> {
-    let given_up = given_up_addresses::find_given_up(identity.database.read(), &accounts).await?;
-    let user = |account: user::Model| User {
-        email_given_up: given_up.contains(&account.id),
-        ..account.into()
-    };
-    Ok(accounts.into_iter().map(user).collect())
+    Ok(BatchCreateInvitedUsersResponse { users: accounts.into_iter().map(User::from).collect() })
 }
 
 /// Finds or creates the accounts. A retry with the same idempotency key gets the same accounts.

@@ -9,7 +9,7 @@ use service::{Caller, batch};
 
 use crate::{
     Identity,
-    entity::{directory_conflict, former_user, scim_user::given_up_addresses, user},
+    entity::{domain_claim, former_user, user},
     error::Error,
     foundation::permissions::{require_scope_or, require_support},
 };
@@ -30,13 +30,15 @@ pub(crate) async fn get(
     let Some(user) = user::Entity::find_by_id(id).one(database).await? else {
         let former = former_user::Entity::find_by_id(id).one(database).await?;
         let user = Some(former.ok_or(Error::UserNotFound)?.into());
-        return Ok(GetUserResponse { user, is_email_in_doubt: None });
+        return Ok(GetUserResponse { user, ..Default::default() });
     };
     let is_email_in_doubt = match show_email_doubt {
-        true => Some(is_email_in_doubt(database, &user).await?),
+        true => Some(domain_claim::is_work_address(database, &user.email).await?),
         false => None,
     };
-    Ok(GetUserResponse { user: Some(user.into()), is_email_in_doubt })
+    let verified_at = user.email_verified_at.filter(|_| is_email_in_doubt == Some(true));
+    let email_verified_at = verified_at.map(api::timestamp);
+    Ok(GetUserResponse { user: Some(user.into()), is_email_in_doubt, email_verified_at })
 }
 
 /// Returns up to 100 users, each as [`get`] does. Needs the scope `users.read`.
@@ -52,23 +54,10 @@ pub(crate) async fn get_many(
     let users = find_all(identity, &ids).await?;
     let response = |id| {
         let user = users.get(id).ok_or(Error::UserNotFound)?;
-        Ok::<_, Error>(GetUserResponse { user: Some(user.clone()), is_email_in_doubt: None })
+        Ok::<_, Error>(GetUserResponse { user: Some(user.clone()), ..Default::default() })
     };
     let responses = batch::responses(indices, ids.iter().map(response).collect());
     Ok(BatchGetUsersResponse { responses })
-}
-
-/// Returns true if the mailbox of an account's address may be somebody else's.
-async fn is_email_in_doubt(connection: &db::Connection, user: &user::Model) -> Result<bool, DbErr> {
-    let conflicts = directory_conflict::Entity::find()
-        .filter(directory_conflict::Column::AccountId.eq(user.id))
-        .filter(directory_conflict::is_about_matching());
-    for conflict in conflicts.all(connection).await? {
-        if conflict.is_open(connection, user).await? {
-            return Ok(true);
-        }
-    }
-    given_up_addresses::is_address_given_up(connection, user).await
 }
 
 /// Finds users, also those whose accounts were removed.

@@ -1,5 +1,6 @@
 mod factor_resets;
 mod proposals;
+mod ways_in;
 
 use api::identity::v1::{
     AccountMail, ChallengeState, GetAccountMailRequest, GetAccountMailResponse,
@@ -12,7 +13,6 @@ use super::{code_host, organisation_path, removal::unused_accounts};
 use crate::{
     Identity,
     entity::{
-        scim_user::given_up_addresses,
         session,
         ticket::{self, Purpose},
         user::{self, Status},
@@ -42,12 +42,12 @@ pub(crate) async fn get_mail(
     caller.require_scope("accounts.mail").map_err(Error::ScopeMissing)?;
     let subject = Fields::only("subject_id", parse_id(&subject_id))?;
     let contents = match mail {
-        AccountMail::PasswordReset => password_reset(identity, subject).await?,
+        AccountMail::PasswordReset => ways_in::password_reset(identity, subject).await?,
         AccountMail::PasswordChanged => password_changed(identity, subject).await?,
         AccountMail::NewDevice => new_device(identity, subject).await?,
         AccountMail::EmailConfirmation => email_confirmation(identity, subject).await?,
-        AccountMail::EmailChanged => email_changed(identity, subject).await?,
-        AccountMail::EmailReplaced => email_replaced(identity, subject).await?,
+        AccountMail::EmailChanged => ways_in::email_changed(identity, subject).await?,
+        AccountMail::EmailReplaced => ways_in::email_replaced(identity, subject).await?,
         AccountMail::EmailReclaimed => email_reclaimed(identity, subject).await?,
         AccountMail::EmailDisputed => email_disputed(identity, subject).await?,
         AccountMail::VerificationCode => verification_code(identity, subject).await?,
@@ -78,54 +78,12 @@ pub(crate) async fn get_mail(
 
 type Contents = Result<Option<GetAccountMailResponse>, Error>;
 
-async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
-    let Some(link) = pending(identity, id).await? else { return Ok(None) };
-    let Some(user) = active_user(identity, link.user_id).await? else {
-        return super::unenrolled::invitation_mail(identity, link).await;
-    };
-    if user.needs_directory() || ![&user.email, &user.recovery_email].contains(&&link.address) {
-        return Ok(None);
-    }
-    if given_up_addresses::is_doubtful(identity.database.read(), &user, &link.address).await? {
-        return Ok(None);
-    }
-    let variables = link_variables(identity, &link, "new-password");
-    Ok(Some(to_address(link, user, "password-reset", variables)))
-}
-
 async fn email_confirmation(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     let variables = link_variables(identity, &link, "confirm-address");
     let contents = to_address(link, user, "address-confirmation", variables);
     // The address is not confirmed yet, and may be a stranger's.
     Ok(Some(GetAccountMailResponse { account_email: String::new(), ..contents }))
-}
-
-/// The email goes to the address that the account had before.
-async fn email_changed(identity: &Identity, id: Uuid) -> Contents {
-    let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
-    let is_recovery = user.email == link.address;
-    let new = if is_recovery { user.recovery_email.clone() } else { user.email.clone() };
-    if new.is_empty() {
-        // The person has removed it again.
-        return Ok(None);
-    }
-    let mut variables = link_variables(identity, &link, "undo-address");
-    variables.push(("new_address", new));
-    Ok(Some(to_own_address(link, user, "address-changed", variables)))
-}
-
-/// The email goes to the address that is replaced: once before the change, and once after it.
-async fn email_replaced(identity: &Identity, id: Uuid) -> Contents {
-    let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
-    let mut variables = link_variables(identity, &link, "undo-address");
-    if link.replacement.is_empty() {
-        variables.push(("new_address", user.email.clone()));
-        variables.push(("changed_at", stamp(link.created_at)));
-    } else {
-        variables.push(("new_address", link.replacement.clone()));
-    }
-    Ok(Some(to_own_address(link, user, "address-replaced", variables)))
 }
 
 /// The email goes to the present address, which can object.

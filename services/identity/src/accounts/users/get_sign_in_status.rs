@@ -148,8 +148,7 @@ async fn find_conflict(
             let name = directory.await?.map(|it| it.display_name);
             return Ok(Some(Diagnosis {
                 reason: Reason::DirectoryConflict.into(),
-                is_blocking: (conflict.is_sso || user.is_none())
-                    && conflict.own_account_id.is_none(),
+                is_blocking: user.is_none() || conflict.is_sso && conflict.own_account_id.is_none(),
                 directory_id: conflict.directory_id.to_string(),
                 directory_display_name: name.unwrap_or_default(),
                 ..Default::default()

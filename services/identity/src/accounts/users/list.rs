@@ -10,7 +10,10 @@ use service::Caller;
 
 use crate::{
     Identity,
-    entity::user::{self, Column, Status},
+    entity::{
+        scim_user::STAND_IN_INVITED_AT,
+        user::{self, Column, Status},
+    },
     error::Error,
     foundation::permissions::{require_scope_or, require_support},
 };
@@ -70,7 +73,9 @@ pub(crate) async fn list(
         require_scope_or(caller, "users.read", require_support(identity, caller)).await?;
     }
 
-    let mut found = user::Entity::find();
+    // The stand-in of a waiting SCIM user is nobody's account.
+    let mut found = user::Entity::find()
+        .filter(Column::InvitedAt.ne(STAND_IN_INVITED_AT).or(Column::Status.ne(Status::Invited)));
     if let Some(status) = status {
         found = found.filter(Column::Status.eq(status));
     }

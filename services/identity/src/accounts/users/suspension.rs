@@ -24,7 +24,10 @@ pub(crate) async fn add_cause(
     user: &mut user::Model,
     by: Actor<'_>,
 ) -> Result<Vec<Uuid>, DbErr> {
-    if user.has_cause(cause_of(by)) {
+    // A directory's suspension of an account that it does not provision only counts as an administrator's.
+    let is_borrowed =
+        cause_of(by) == Cause::Administrator && user.suspension_causes == Cause::Directory as i32;
+    if user.has_cause(cause_of(by)) && !is_borrowed {
         return Ok(Vec::new());
     }
     let now = identity.clock.now();

@@ -7,7 +7,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use super::poll;
 use crate::{
     Identity,
-    authentication::sign_in::{self, Policy},
+    authentication::sign_in::{self, Policy, sso_required},
     entity::{device_login, session, user},
     error::Error,
     foundation::device::{Device, network::ClientNetwork},
@@ -40,7 +40,7 @@ pub(crate) async fn finish(
 }
 
 /// Begins the session of the client. `None` if another call has done it before, or if the person was signed out since
-/// they approved, or needs a second factor that their browser has not proved.
+/// they approved, or needs SSO or a second factor that their browser has not proved.
 async fn sign_in(
     identity: &Identity,
     login: device_login::Model,
@@ -59,6 +59,9 @@ async fn sign_in(
     let user = user.filter(|user| user.status == user::Status::Active);
     let open = session::open(now).filter(session::Column::Id.eq(approver.id)).one(&*tx).await?;
     let (Some(user), Some(approver)) = (user, open) else { return Ok(None) };
+    if approver.ends_at.is_none() && sso_required::applies(&tx, policy, &user).await? {
+        return Ok(None);
+    }
     let Some(proof) = sign_in::authenticate_device(policy, &user, &approver) else {
         return Ok(None);
     };

@@ -9,7 +9,7 @@ use sea_orm::{
 };
 
 use super::{
-    Challenge, PHONE_REQUIRED, Policy, mfa_codes_and_lockout, passkey_enrolment,
+    Challenge, PHONE_REQUIRED, Policy, holder_proof, mfa_codes_and_lockout, passkey_enrolment,
     unverified_addresses, view::describe,
 };
 use crate::{
@@ -127,7 +127,12 @@ async fn apply(
 ) -> Result<bool, Error> {
     let now = identity.clock.now();
     match (challenge.step(identity), answer) {
-        (Step::Password, Answer::Password(_)) => challenge.progress.methods.add(Method::Password),
+        (Step::Password | Step::Holder, Answer::Password(_)) => {
+            challenge.progress.methods.add(Method::Password);
+        }
+        (Step::Holder, Answer::CannotProve(true)) => {
+            holder_proof::give_up(identity, tx, challenge).await?;
+        }
         (step @ (Step::Code(_) | Step::ConfirmPhone | Step::Strong), Answer::Code(code)) => {
             let Some(method) =
                 mfa_codes_and_lockout::use_code(identity, tx, challenge, step, &code).await?
@@ -142,7 +147,7 @@ async fn apply(
             challenge.progress.is_phone_confirmed |= step == Step::ConfirmPhone;
             challenge.progress.prove(method, now);
         }
-        (Step::Strong, Answer::Passkey(credential)) => {
+        (Step::Strong | Step::Holder, Answer::Passkey(credential)) => {
             let present = factor::of_user(tx, challenge.user.id).await?;
             let used = passkey::finish_use(
                 identity,
@@ -192,19 +197,26 @@ async fn verify_password(
 ) -> Result<(), Error> {
     let password = Fields::only("password", parse_current(password))?;
     let challenge = Challenge::find(identity, token).await?;
-    let session = challenge.row.session_id.filter(|_| challenge.step(identity) == Step::Password);
-    let session = session.ok_or(Error::StepWrong)?;
-    let email = EmailAddress::parse(&challenge.user.email).map_err(|_| Error::ChallengeInvalid)?;
-    let verified =
-        identity.verify_in_session(challenge.user.id, &email, session, device.from, password).await;
+    let user = &challenge.user;
+    let verified = match (challenge.step(identity), challenge.row.session_id) {
+        (Step::Holder, _) => holder_proof::verify_password(identity, device, user, password).await,
+        (Step::Password, Some(session)) => {
+            let email = EmailAddress::parse(&user.email).map_err(|_| Error::ChallengeInvalid)?;
+            identity
+                .verify_in_session(user.id, &email, session, device.from, password)
+                .await
+                .map(drop)
+        }
+        _ => return Err(Error::StepWrong),
+    };
     let outcome = match verified {
-        Ok(_) => return Ok(()),
+        Ok(()) => return Ok(()),
         Err(Error::TooManyAttempts { .. }) => SignInOutcome::LockedOut,
         Err(Error::CredentialsInvalid) => SignInOutcome::WrongPassword,
         Err(error) => return Err(error),
     };
     identity.log_failure(Some(challenge.user.id), device, Method::Password, outcome);
-    verified.map(drop)
+    verified
 }
 
 /// Returns true for a sign-in with a passkey alone, in which no passkey has named the user yet.

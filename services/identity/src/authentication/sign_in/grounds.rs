@@ -3,7 +3,7 @@
 use kernel::Uuid;
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, invitee, social_linking::require_no_directory};
+use super::{Challenge, invitee, social_linking::require_no_directory, sso_required};
 use crate::{
     Identity, domain::required_factors::Goal, entity::user, error::Error,
     foundation::keys::encryption,
@@ -47,14 +47,17 @@ pub(super) async fn require_way_in(
 ) -> Result<(), Error> {
     let Challenge { user, progress, .. } = challenge;
     let is_enrolment = matches!(progress.enrolment_link, Some(EnrolmentLink::Encrypted(_)));
-    // An invitation's link must never add a credential to an account in use.
-    if is_enrolment && user.status != user::Status::Invited {
+    let is_sso = progress.federated_login.is_some();
+    require_not_held(user)?;
+    // An invitation's link must never add a credential to an account in use. Only SSO opens a provisioned one.
+    let is_open = if is_sso { !user.is_in_use() } else { user.status == user::Status::Invited };
+    if is_enrolment && !is_open {
         return Err(Error::ChallengeInvalid);
     }
-    if progress.federated_login.is_some() {
+    if is_sso {
         return Ok(());
     }
-    if user.needs_directory() {
+    if user.needs_directory() || sso_required::applies(connection, progress.policy, user).await? {
         return Err(Error::DirectoryRequired);
     }
     // An emailed link gives the account its own way in.
@@ -65,4 +68,10 @@ pub(super) async fn require_way_in(
         require_no_directory(connection, user).await?;
     }
     if user.has_own_way_in() { Ok(()) } else { Err(Error::NoOwnWayIn) }
+}
+
+/// Refuses an invited account while a SCIM deactivation at its address holds it.
+pub(crate) fn require_not_held(user: &user::Model) -> Result<(), Error> {
+    let is_held = user.is_held && user.status == user::Status::Invited;
+    if is_held { Err(Error::AccountSuspended) } else { Ok(()) }
 }

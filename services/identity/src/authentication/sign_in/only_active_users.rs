@@ -23,7 +23,10 @@ pub(super) fn can_sign_in(user: &user::Model, progress: &ChallengeProgress) -> b
                 || progress.federated_login.is_some()
                 || progress.social_login.is_some()
         }
-        user::Status::Suspended => false,
+        // A suspension ends all challenges. So this one began later, and its holder's proof may end a deactivation.
+        user::Status::Suspended => {
+            progress.federated_login.as_ref().is_some_and(|it| it.needs_proof)
+        }
     }
 }
 

@@ -21,6 +21,9 @@ pub(crate) struct Policy {
     #[serde(with = "StoredStrength")]
     pub strength: Strength,
     pub requires_phone: bool,
+    /// See [`super::sso_required`].
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub requires_sso: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -75,7 +78,7 @@ impl Policy {
 
     /// Returns the policy that requires this strength, and nothing else.
     pub(crate) fn of(strength: Strength) -> Self {
-        Self { strength, requires_phone: false }
+        Self { strength, ..Self::default() }
     }
 
     /// Returns the stricter of each requirement.
@@ -83,6 +86,7 @@ impl Policy {
         Self {
             strength: self.strength.max(other.strength),
             requires_phone: self.requires_phone || other.requires_phone,
+            requires_sso: self.requires_sso || other.requires_sso,
         }
     }
 
@@ -114,6 +118,10 @@ impl From<SignInPolicy> for Policy {
             // A value of a later version must not mean "none".
             Ok(SignInFactor::Strong) | Err(_) => Strength::Strong,
         };
-        Self { strength, requires_phone: policy.requires_phone() }
+        Self {
+            strength,
+            requires_phone: policy.requires_phone(),
+            requires_sso: policy.refuses_password_accounts(),
+        }
     }
 }

@@ -28,7 +28,7 @@ pub(crate) async fn prepare_passkey(
     let mut challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
     let present = factor::of_user(&tx, challenge.user.id).await?;
     let (ceremony, options) = match challenge.step(identity) {
-        Step::Strong => passkey::begin_use(identity, &present)?,
+        Step::Strong | Step::Holder => passkey::begin_use(identity, &present)?,
         Step::SetUp => {
             let may_stand_alone = challenge.is_enrolment() || challenge.user.is_passwordless();
             passkey::begin_creation(identity, &challenge.user, &present, may_stand_alone)?

@@ -102,7 +102,7 @@ impl ChallengeProgress {
             || self
                 .federated_login
                 .as_ref()
-                .is_some_and(|login| !login.was_linked && !login.needs_code)
+                .is_some_and(|login| !login.was_linked && !login.needs_proof)
     }
 
     /// Returns the facts that decide the next step.
@@ -117,8 +117,9 @@ impl ChallengeProgress {
             required: self.policy.strength,
             requires_phone: self.policy.requires_phone,
             uses_sms: self.policy.uses_sms(identity),
+            lacks_holder_proof: self.federated_login.as_ref().is_some_and(|it| it.needs_proof)
+                && ![Method::Password, Method::Passkey, Method::Social].into_iter().any(has),
             needs_mailbox: user.is_email_unverified && !self.is_link_emailed
-                || self.federated_login.as_ref().is_some_and(|it| it.needs_code)
                 || needs_factor && !user.has_strong_factor(),
             has_password: user.has_password,
             confirms_by_code: user.is_passwordless(),

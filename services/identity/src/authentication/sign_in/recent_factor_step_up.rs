@@ -5,7 +5,7 @@ use kernel::{Strength, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
 use service::Caller;
 
-use super::{Challenge, ChallengeProgress, Policy, Proof};
+use super::{Challenge, ChallengeProgress, Policy, Proof, sso_required};
 use crate::{
     Identity,
     authentication::sessions::{
@@ -28,16 +28,28 @@ const MAX_UNANSWERED: usize = 20;
 /// Requires that a session has proved all that its person needs now.
 ///
 /// Errors: [`Error::SecondFactorRequired`] with a challenge that strengthens the session.
+/// [`Error::RefreshTokenInvalid`] if it has ended, because it began without SSO ([`sso_required`]).
 pub(crate) async fn require_strength(
     identity: &Identity,
     session: &session::Model,
     user: &user::Model,
 ) -> Result<(), Error> {
     let proved = Methods::read(&session.methods).strength();
-    if proved == Strength::Strong {
-        return Ok(());
+    // A strong session meets every MFA policy, so it refreshes even while the organisation service is unavailable.
+    let policy = match proved {
+        Strength::Strong => None,
+        _ => Some(Policy::fetch(identity, user.id, None).await?),
+    };
+    let lacks_sso = match policy {
+        _ if session.ends_at.is_some() => false,
+        Some(policy) => sso_required::applies(identity.database.read(), policy, user).await?,
+        None => sso_required::fetch(identity, user).await?,
+    };
+    if lacks_sso {
+        sso_required::end_other_sessions(identity, user.id).await?;
+        return Err(Error::RefreshTokenInvalid);
     }
-    let policy = Policy::fetch(identity, user.id, None).await?;
+    let policy = policy.unwrap_or_default();
     if proved >= policy.strength_for(user) {
         return Ok(());
     }

@@ -5,17 +5,17 @@ use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
     authentication::sessions::methods::Method,
-    entity::{scim_user::given_up_addresses, ticket, user},
+    entity::{ticket, user},
     error::Error,
-    foundation::links::single_use::require_pending,
+    foundation::links::{
+        single_use::require_pending,
+        work_mailboxes::{PRINTED, may_reset},
+    },
 };
-
-/// The `state` of a link that the operator has printed. It was not emailed, so it verifies no address.
-pub(crate) const PRINTED: &str = "printed";
 
 /// Locks the user of a password reset link, and begins the challenge that comes before it.
 ///
-/// Errors: the link was used, the account no longer has its address, or it cannot sign in.
+/// Errors: the link was used, the account no longer has its address or cannot sign in, or the mailbox is not enough.
 pub(crate) async fn lock(
     identity: &Identity,
     tx: &Transaction,
@@ -31,7 +31,7 @@ pub(crate) async fn lock(
     if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Err(Error::LinkInvalid);
     }
-    if link.state != PRINTED && given_up_addresses::is_doubtful(tx, &user, &link.address).await? {
+    if !may_reset(tx, &link, &user).await? {
         return Err(Error::LinkInvalid);
     }
     let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);

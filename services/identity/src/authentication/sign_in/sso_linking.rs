@@ -3,7 +3,7 @@
 use api::identity::v1::{AccountMail, UserChange};
 use db::{Connection, Transaction};
 use kernel::{Duration, EmailAddress, PersonName, Uuid};
-use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
+use sea_orm::{ActiveModelTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
 
 use super::UpstreamSession;
@@ -12,16 +12,16 @@ use crate::{
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
-    domain::{account_matching::Identifier, name_parts::with_fitting_parts},
+    domain::name_parts::with_fitting_parts,
     entity::{
         directory,
-        directory_binding::{self, Grounds},
-        directory_conflict, directory_domain, domain_claim, former_address, scim_user, user,
+        directory_conflict::{self, Claimant},
+        directory_domain, domain_claim, former_address, user,
     },
     error::Error,
     foundation::{
-        candidates::Candidates,
-        email_addresses::{free_address, set_addresses},
+        bindings::{self, Candidate},
+        email_addresses::free_address,
         events::{publish_fields, publish_names},
         links::revocation,
     },
@@ -38,15 +38,16 @@ pub(crate) struct FederatedLogin {
     /// True if the account had this identity when it was chosen.
     #[serde(rename = "was_joined")]
     pub was_linked: bool,
-    /// True if an emailed code must prove the mailbox first.
-    pub needs_code: bool,
+    /// True if the person must first prove that the account is theirs. 0.6.0 asks for an emailed code instead.
+    #[serde(rename = "needs_code")]
+    pub needs_proof: bool,
+    /// True if the person is signed in to the account, which is that proof.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_connecting: bool,
     /// The address that the account had then.
     pub account_email: String,
     /// The person's address, if the directory vouches for it and has its domain.
     pub vouched_email: Option<String>,
-    /// True if the token shows that the person has left `account_email`, and false if it vouches for that.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub is_address_in_doubt: Option<bool>,
     pub name: Option<String>,
     /// The parts of `name`. Releases up to 0.4.0 do not store them.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -73,6 +74,9 @@ impl FederatedLogin {
         if user.is_disputed() {
             return Err(Error::EmailDisputed);
         }
+        if user.status == user::Status::Suspended {
+            return Err(Error::AccountSuspended);
+        }
         let is_linked = user.subject_at(self.directory) == Some(&self.subject);
         let mut directory = directory::by_id(self.directory);
         // The clean-up after a removed domain finds only linked accounts, so the removal must wait for a new link.
@@ -84,46 +88,53 @@ impl FederatedLogin {
         if !reaches(tx, self.directory, &domains, user, self.vouched_email.as_deref()).await? {
             return Err(Error::ChallengeInvalid);
         }
-        let is_in_doubt = self.is_address_in_doubt.filter(|_| user.email == self.account_email);
+        let mut ended = Vec::new();
         if is_linked {
-            directory_binding::note_sign_in(tx, &directory, user, is_in_doubt).await?;
             self.follow_name(identity, tx, user).await?;
-            self.follow_address(identity, tx, &domains, user).await?;
-            return Ok(Vec::new());
-        }
-        if self.was_linked
-            || user.email != self.account_email
-            || self.has_other_account(identity, tx, &directory, &domains, user.id).await?
+        } else if !self.was_linked
+            && self.may_link(identity, tx, &directory, &domains, user).await?
         {
+            ended = self.link(identity, tx, user).await?;
+        } else {
             return Err(Error::ChallengeInvalid);
         }
-        let ended = self.link(identity, tx, &directory, user).await?;
-        directory_binding::note_sign_in(tx, &directory, user, is_in_doubt).await?;
-        // The directory may have renamed the person while their password held the address back.
-        if user.follows_scim() {
-            self.follow_address(identity, tx, &domains, user).await?;
+        let conflict = self.follow_address(identity, tx, &domains, user).await?;
+        directory_conflict::settle(tx, &self.claimant(), conflict).await?;
+        let before = user.clone();
+        // The person who once left is back, so a later change of `externalId` is no reason to undo their reactivation.
+        user.leaver_external_id_hash = None;
+        if self.vouched_email.as_ref() == Some(&user.email) {
+            user.email_verified_at = Some(identity.clock.now());
         }
+        user::save(tx, &before, user).await?;
         Ok(ended)
     }
 
-    /// Repeats account matching. Returns true if the subject now leads to another account.
-    ///
-    /// During the challenge, SCIM may have created the person at another address, and even deactivated them.
-    async fn has_other_account(
+    pub(super) fn claimant(&self) -> Claimant {
+        let [name, email] = [&self.name, &self.vouched_email].map(|it| it.as_deref().unwrap_or(""));
+        Claimant::of_sign_in(self.directory, &self.subject, name, email)
+    }
+
+    /// Repeats account matching, because the account may have come into use during the challenge, or SCIM may have
+    /// bound the person elsewhere.
+    async fn may_link(
         &self,
         identity: &Identity,
         tx: &Transaction,
         directory: &directory::Model,
         domains: &[String],
-        chosen: Uuid,
+        user: &user::Model,
     ) -> Result<bool, Error> {
-        let name = self.name.as_deref().unwrap_or_default();
-        let email = self.vouched_email.as_deref().and_then(|email| EmailAddress::parse(email).ok());
-        let candidates =
-            Candidates::of_sign_in(tx, directory, domains, &self.subject, name, email.as_ref())
-                .await?;
-        let Ok(Some(found)) = candidates.decide(&identity.clock) else { return Ok(false) };
-        Ok(found.user.id != chosen && found.candidate.identifier != Identifier::Unknown)
+        let now = identity.clock.now();
+        if let Some(bound) = bindings::find_for_subject(tx, &self.claimant(), now).await? {
+            return Ok(bound.id == user.id);
+        }
+        if self.needs_proof || self.is_connecting {
+            return Ok(user.subject_at(directory.id).is_none());
+        }
+        let candidate = Candidate::read(tx, directory.id, user.clone()).await?;
+        Ok(user.email == self.account_email
+            && candidate.is_open_to(tx, directory, domains, &self.subject).await?)
     }
 
     /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.
@@ -133,7 +144,6 @@ impl FederatedLogin {
         &self,
         identity: &Identity,
         tx: &Transaction,
-        directory: &directory::Model,
         user: &mut user::Model,
     ) -> Result<Vec<Uuid>, Error> {
         let now = identity.clock.now();
@@ -156,16 +166,8 @@ impl FederatedLogin {
             remove_links(identity, tx, user, None).await?;
             identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
         }
-        let claimant = directory_conflict::hash(&self.subject, None);
-        let settled = directory_conflict::settle(tx, directory.id, claimant, None).await?;
-        let grounds = match &self.vouched_email {
-            _ if directory_conflict::decision(&settled, user.id) == Some(true) => Grounds::Decision,
-            Some(vouched) if *vouched != user.email => Grounds::OtherAddress,
-            _ => Grounds::OwnAddress,
-        };
-        if !directory_binding::link(tx, directory, user, &self.subject, grounds).await? {
-            return Err(Error::ChallengeInvalid);
-        }
+        user.directory_id = Some(self.directory);
+        user.directory_subject.clone_from(&self.subject);
         user.updated_at = user.updated_at.max(now);
         if user.needs_directory() {
             user.remove_password(random_hash()?, now);
@@ -229,40 +231,30 @@ impl FederatedLogin {
         }
     }
 
-    /// Gives the account the address that the person has in the directory now, unless an account in use has it.
+    /// Gives the account the address that the person has in the directory now. Returns the conflict if that is taken.
     ///
-    /// A provisioned account follows only to the address of its SCIM record, which a password may have held back. From a
-    /// removed domain, it does not wait for SCIM.
-    ///
-    /// The person has no password with which they could change it. Event: `identity.user.changed.v1`.
+    /// SCIM renames its own accounts, except at a removed domain. Event: `identity.user.changed.v1`.
     async fn follow_address(
-        self,
+        &self,
         identity: &Identity,
         tx: &Transaction,
         domains: &[String],
         user: &mut user::Model,
-    ) -> Result<(), Error> {
-        let email = self.vouched_email.filter(|it| *it != user.email && user.needs_directory());
+    ) -> Result<Option<directory_conflict::Model>, Error> {
+        let follows = user.needs_directory() && !(user.follows_scim() && user.is_at(domains));
+        let email = self.vouched_email.as_deref().filter(|it| follows && *it != user.email);
         let email = email.filter(|it| user::has_domain(it, domains));
-        let Some(email) = email.and_then(|it| EmailAddress::parse(&it).ok()) else { return Ok(()) };
-        if user.follows_scim() && user.is_at(domains) {
-            let record =
-                scim_user::Entity::find_by_id((user.id, self.directory)).one(&**tx).await?;
-            let Some(record) = record else { return Ok(()) };
-            if scim_user::address_of(&record.parse_record()?, domains).as_ref() != Some(&email) {
-                return Ok(());
-            }
+        let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(None) };
+        let holder = user::of_email(&email).one(&**tx).await?;
+        if let Some(holder) =
+            holder.filter(|holder| holder.status != user::Status::Invited || holder.is_held)
+        {
+            let (clock, own) = (&identity.clock, Some(user.id));
+            return Ok(Some(directory_conflict::Model::new(clock, &self.claimant(), &holder, own)));
         }
-        match free_address(identity, tx, &email, user.id).await {
-            Err(Error::EmailTaken) => return Ok(()),
-            freed => freed?,
-        }
-        revocation::end_sent_to(tx, user.id, &user.email, identity.clock.now()).await?;
-        let before = user.clone();
-        user.email = email.into();
-        user.updated_at = user.updated_at.max(identity.clock.now());
-        set_addresses(tx, &before, user, user.updated_at).await?;
-        Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
+        free_address(identity, tx, &email, user.id).await?;
+        bindings::set_address(identity, tx, user, email.into(), None).await?;
+        Ok(None)
     }
 }
 
@@ -277,7 +269,7 @@ pub(crate) async fn reaches(
     if user.is_at(domains) {
         return Ok(true);
     }
-    let follows = user.subject_at(directory).is_some() && user.needs_directory();
+    let follows = user.needs_directory();
     let email = vouched_email.filter(|it| follows && user::has_domain(it, domains));
     let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(false) };
     let holder = user::of_email(&email).one(connection).await?;

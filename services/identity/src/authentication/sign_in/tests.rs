@@ -25,6 +25,7 @@ mod challenges;
 mod codes;
 mod factor_changes;
 mod factor_resets;
+mod holder_proof;
 mod passkey_enrolment;
 mod passkeys;
 mod recent;
@@ -32,6 +33,7 @@ mod sign_in_methods;
 mod social;
 mod sso;
 mod unverified;
+mod work_domains;
 
 const ORIGIN: &str = "https://id.example.com";
 const PHONE: &str = "+442079460000";
@@ -157,7 +159,7 @@ impl TestService {
         challenge_of(self.sign_in(OWNER).await)
     }
 
-    async fn read(&self, token: &str) -> Result<FactorChallenge, Status> {
+    pub(crate) async fn read(&self, token: &str) -> Result<FactorChallenge, Status> {
         let request = GetFactorChallengeRequest { challenge_token: token.to_owned() };
         Ok(self.factors().get_factor_challenge(request).await?.into_inner().challenge.unwrap())
     }
@@ -166,7 +168,7 @@ impl TestService {
         self.read(token).await.unwrap().step()
     }
 
-    async fn answer(
+    pub(crate) async fn answer(
         &self,
         token: &str,
         answer: Answer,

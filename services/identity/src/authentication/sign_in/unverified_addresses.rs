@@ -18,7 +18,7 @@ use crate::{
     foundation::{
         email_addresses::{placeholder, set_addresses},
         events::{publish_change, publish_names},
-        links::single_use,
+        links::{single_use, work_mailboxes::VOUCHED},
     },
 };
 
@@ -84,6 +84,12 @@ pub(super) async fn continue_with_new_account(
     ticket::Entity::update_many()
         .col_expr(ticket::Column::UserId, Expr::value(new))
         .filter(ticket::Column::Id.is_in(continued))
+        .exec(&**tx)
+        .await?;
+    // The new account was made for the link's reader, so it needs no factor at a work domain.
+    ticket::Entity::update_many()
+        .col_expr(ticket::Column::State, Expr::value(VOUCHED))
+        .filter(ticket::Column::Id.is_in(challenge.progress.link_id))
         .exec(&**tx)
         .await?;
     single_use::use_where(tx, ticket::Column::UserId.eq(old), now).await?;

@@ -4,7 +4,7 @@ use api::{
 };
 use kernel::Strength;
 
-use super::{Challenge, Policy, mfa_codes_and_lockout, unverified_addresses};
+use super::{Challenge, Policy, holder_proof, mfa_codes_and_lockout, unverified_addresses};
 use crate::{
     Identity,
     authentication::authenticators::{recovery_codes, totp},
@@ -68,6 +68,12 @@ pub(super) async fn describe(
         Step::Strong => kinds.extend(
             factor::of_user(database, user.id).await?.iter().filter_map(factor::Model::api_kind),
         ),
+        Step::Holder => {
+            holder_proof::describe(database, user, &mut answer).await?;
+            let factors = factor::of_user(database, user.id).await?;
+            kinds.extend(factors.iter().filter_map(factor::Model::api_kind));
+            kinds.retain(|kind| *kind == FactorKind::Passkey);
+        }
         Step::SetUp if progress.is_passwordless => kinds.push(FactorKind::Passkey),
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
@@ -97,7 +103,7 @@ async fn fetch_demands(
     challenge: &Challenge,
     step: Step,
 ) -> Option<GetSignInPolicyResponse> {
-    if matches!(step, Step::Password | Step::Done) {
+    if matches!(step, Step::Holder | Step::Password | Step::Done) {
         return None;
     }
     let request = GetSignInPolicyRequest {
@@ -116,7 +122,7 @@ fn demanded_by(
 ) -> Option<String> {
     let needed = match (challenge.progress.goal, step) {
         (Goal::Confirm | Goal::AddFactor | Goal::ChangePhone, _) => return None,
-        (_, Step::Password | Step::Done) => return None,
+        (_, Step::Holder | Step::Password | Step::Done) => return None,
         (_, Step::Phone | Step::ConfirmPhone) => None,
         (_, Step::Code(_)) => Some(Strength::Code),
         (_, Step::Strong | Step::SetUp) => Some(Strength::Strong),
@@ -131,7 +137,7 @@ fn demanded_by(
 impl From<Step> for FactorStep {
     fn from(step: Step) -> Self {
         match step {
-            Step::Password => Self::Password,
+            Step::Holder | Step::Password => Self::Password,
             Step::Code(_) => Self::Code,
             Step::Strong => Self::Strong,
             Step::Phone => Self::Phone,

@@ -19,6 +19,7 @@ use self::{
 use super::{client, grant::Grant, id_token, keys, pkce, terms::GrantTerms};
 use crate::{
     Identity,
+    authentication::sign_in::sso_required,
     domain::{client_scope::OPENID, grant_refusal::GrantRefusal},
     entity::{
         client_session::{self, Column},
@@ -125,6 +126,12 @@ async fn redeem(
     };
     if !client.admits(&sign_in) {
         return end_grant(identity, id, GrantRefusal::AccessLost).await;
+    }
+    if client.policy.requires_sso
+        && sign_in.ends_at.is_none()
+        && Box::pin(sso_required::enforce(identity, sign_in.user_id)).await?
+    {
+        return end_grant(identity, id, GrantRefusal::SignedOut).await;
     }
     // Build the access token before the code is used up, too. This step can fail, for example if the client may not get
     // a token for the API that it asks for (`target`).

@@ -14,6 +14,7 @@ mod manage_scope;
 mod organisations_claim;
 mod preview;
 mod rotation;
+mod sso_required;
 mod tokens;
 mod webhook;
 

@@ -75,7 +75,9 @@ pub(crate) async fn complete(
     if !single_use::use_one(&tx, link.id, now).await? {
         return Err(Error::LinkUsed);
     }
-    let id = activation::lock_or_create(&tx, &link.address, now).await?.id;
+    let holder = activation::lock_or_create(&tx, &link.address, now).await?;
+    sign_in::require_not_held(&holder)?;
+    let id = holder.id;
     user::Entity::update_many()
         .col_expr(user::Column::SignedUpWith, Expr::value(link.application_id))
         .col_expr(user::Column::SignedUpAt, Expr::value(now))

@@ -82,7 +82,18 @@ impl Importer {
             let of_reader = entry.losses.len();
             entry.written_at = known.imported.get(&hash).and_then(|it| it.written_at);
             match matcher.decide(entry, &hash, row.as_ref()) {
-                Ok(action) => batch.add(entry, action, hash, row).map_err(failure)?,
+                Ok(action) => {
+                    if let Action::Join(user) = action
+                        && self.is_dry_run
+                        && user.is_in_use()
+                    {
+                        let (name, id) = (&user.display_name, user.id);
+                        entry.losses.push(format!(
+                            "the person joins the account in use of {name:?} ({id})"
+                        ));
+                    }
+                    batch.add(entry, action, hash, row).map_err(failure)?;
+                }
                 Err(reason) => {
                     entry.losses.truncate(of_reader);
                     entry.outcome = Outcome::Refused(reason);
@@ -133,6 +144,7 @@ impl Batch<'_> {
                 (user, row, Some(written_at))
             }
             (Action::Join(user), Some(row)) => {
+                writes.joined.extend((!user.is_in_use()).then_some(user.id));
                 entry.outcome = Outcome::Updated;
                 (user.clone(), row, None)
             }

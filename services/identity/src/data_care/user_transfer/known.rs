@@ -5,9 +5,7 @@ use std::collections::{HashMap, HashSet};
 use db::{DbErr, by_keys};
 use kernel::Uuid;
 
-use crate::entity::{
-    former_user, imported_person, scim_user::given_up_addresses, service_account, user,
-};
+use crate::entity::{former_user, imported_person, service_account, user};
 
 #[derive(Default)]
 pub(super) struct Known {
@@ -19,8 +17,6 @@ pub(super) struct Known {
     pub of_source: HashSet<Uuid>,
     /// The identifiers of former users and service accounts.
     pub reserved: HashSet<Uuid>,
-    /// The users whose SCIM record has given up their address.
-    pub given_up: HashSet<Uuid>,
 }
 
 impl Known {
@@ -56,7 +52,6 @@ impl Known {
         reserved.extend(accounts.all(connection).await?.iter().map(|it| it.id));
 
         Ok(Self {
-            given_up: given_up_addresses::find_given_up(connection, &users).await?,
             imported: imported.into_iter().map(|it| (it.subject_hash.clone(), it)).collect(),
             user_of_email: users.iter().map(|user| (user.email.clone(), user.id)).collect(),
             users: users.into_iter().map(|user| (user.id, user)).collect(),

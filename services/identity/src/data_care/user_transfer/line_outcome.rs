@@ -3,7 +3,7 @@
 //! | Usher has | The line |
 //! |---|---|
 //! | its subject from an earlier run | updates the account, if that run created it and nobody has used it |
-//! | an account with its address | joins that account, if its own address is verified and [`account_matching`] sees no conflict |
+//! | an account with its address | joins that account, if both addresses are verified and it is no leaver's |
 //! | only an invitation to its address | creates an account, which takes the invitation over, if it is verified |
 //! | neither | creates an account |
 //!
@@ -16,13 +16,9 @@ use kernel::{Uuid, is_reserved_id, random_id};
 use transfer::{Entry, subject_as_id};
 
 use super::{known::Known, row::Row};
-use crate::{
-    domain::account_matching::{self, Address, Candidate, Doubt, Identifier, Match, Source, State},
-    entity::{
-        imported_person,
-        user::{self, Status},
-    },
-    foundation::candidates::state_of,
+use crate::entity::{
+    imported_person,
+    user::{self, Status},
 };
 
 /// What happens to the account of a line.
@@ -187,39 +183,17 @@ impl<'a> Matcher<'a> {
 
     /// Returns the reason why the account with a line's address may be somebody else's.
     fn conflict(&self, user: &user::Model, row: &Row) -> Option<&'static str> {
-        let is_other = self.known.of_source.contains(&user.id);
-        let candidate = Candidate {
-            id: user.id,
-            identifier: if is_other { Identifier::Other } else { Identifier::Unknown },
-            address: if self.known.given_up.contains(&user.id) {
-                Address::GivenUp
-            } else {
-                Address::Main
-            },
-            state: match state_of(user) {
-                // Both sources say that the person has left.
-                State::Leaver if row.is_suspended => State::Ordinary,
-                state => state,
-            },
-            was_known_otherwise: user.was_known_otherwise(None, &row.name.display_name),
-        };
-        let Match::Conflict { doubt, .. } = account_matching::decide(Source::Import, &[candidate])
-        else {
-            return None;
-        };
-        Some(match doubt {
-            _ if is_other => SAME_ADDRESS,
-            Doubt::FormerAddress => {
-                "a directory has renamed the person whose account has this address: if it is the same person, use their new address once they have signed in with SSO"
-            }
-            Doubt::Successor if candidate.state == State::Ordinary => {
-                "a directory has known the account with this address under another name: if it is the same person, use that name"
-            }
-            Doubt::Successor => {
-                "a directory has deactivated the account with this address: reactivate it if it is the same person, or else erase it"
-            }
-            _ => "the account with this address has not confirmed it",
-        })
+        if self.known.of_source.contains(&user.id) {
+            Some(SAME_ADDRESS)
+        } else if user.is_leaver() && !row.is_suspended || user.is_held && !user.is_in_use() {
+            Some(
+                "a directory has deactivated the account with this address: reactivate it if it is the same person, or else erase it",
+            )
+        } else if user.is_email_unverified || user.is_disputed() {
+            Some("the account with this address has not confirmed it")
+        } else {
+            None
+        }
     }
 
     /// Refuses a subject by which an application could know somebody else than this user.

@@ -13,6 +13,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     an_import_accepts_a_new_address_once_the_account_has_it,
     only_a_suspended_person_joins_the_account_of_a_leaver,
+    #[long_on_postgres]
+    a_dry_run_names_the_accounts_in_use_that_it_would_join,
     name_parts_are_imported_and_exported,
     #[long_on_postgres]
     new_name_parts_are_no_change_in_the_source,
@@ -73,6 +75,27 @@ async fn only_a_suspended_person_joins_the_account_of_a_leaver(test_infra: TestI
     );
     let suspended = Person { suspended: true, ..ada() };
     assert_eq!(import(&fixture, "other", suspended).await, Outcome::Updated);
+}
+
+async fn a_dry_run_names_the_accounts_in_use_that_it_would_join(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    assert_eq!(import(&fixture, "old", ada()).await, Outcome::Created);
+    let id = fixture.id_of(ADA).await;
+    let alan = Person { display_name: "Alan Brown".to_owned(), ..ada() };
+    let new = Person { subject: "2".to_owned(), email: "new@example.com".to_owned(), ..ada() };
+    for is_dry_run in [true, false] {
+        let infra = &fixture.test_infra.infra;
+        let mut importer = Importer::open(infra, "other", is_dry_run, false).await.unwrap();
+        let mut entries =
+            [&alan, &new].map(|person| Entry { person: person.clone(), ..Default::default() });
+        importer.import(&mut entries).await.unwrap();
+        let [joined, created] = entries;
+        assert_eq!((joined.outcome, created.outcome), (Outcome::Updated, Outcome::Created));
+        assert_eq!(joined.account.unwrap().id.to_string(), id);
+        let is_named = joined.losses.iter().any(|note| note.contains(&id) && note.contains("Ada"));
+        assert_eq!(is_named, is_dry_run);
+        assert!(created.losses.is_empty());
+    }
 }
 
 async fn name_parts_are_imported_and_exported(test_infra: TestInfra) {

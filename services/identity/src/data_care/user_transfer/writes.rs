@@ -26,6 +26,8 @@ pub(super) struct Writes {
     pub invited: Vec<(kernel::EmailAddress, Uuid)>,
     /// Users as they were read, and as they become.
     pub updates: Vec<(user::Model, user::Model)>,
+    /// The unused accounts that lines join. They are in use from now on.
+    pub joined: Vec<Uuid>,
     pub factors: Vec<factor::Model>,
     pub imported: Vec<imported_person::Model>,
 }
@@ -68,7 +70,6 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         reset_due_at: None,
         directory_id: None,
         directory_subject: String::new(),
-        subject_generation: 0,
         directory_name: String::new(),
         has_password: false,
         passwordless_since: None,
@@ -78,10 +79,9 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         provisioned_by: None,
         suspension_causes: 0,
         leaver_external_id_hash: None,
-        given_up_email: None,
-        doubted_email_hash: None,
-        contested_email_hash: None,
-        had_directory: false,
+        vacated_at: None,
+        is_held: false,
+        email_verified_at: None,
         deactivated_at: None,
         suspended_at: None,
     })
@@ -133,6 +133,11 @@ impl Writes {
                 Err(Error::EmailTaken) => return Ok(false),
                 freed => freed?,
             }
+        }
+        for id in self.joined {
+            let Some(before) = user::lock(tx, id).await? else { return Ok(false) };
+            let password_changed_at = before.password_changed_at.or(Some(identity.clock.now()));
+            user::save(tx, &before, &user::Model { password_changed_at, ..before.clone() }).await?;
         }
         for (before, after) in self.updates {
             if user::lock(tx, before.id).await?.as_ref() != Some(&before) {

@@ -91,7 +91,6 @@ impl Model {
             reset_due_at: _,
             directory_id: _,
             directory_subject: _,
-            subject_generation: _,
             directory_name: _,
             has_password: _,
             passwordless_since: _,
@@ -103,10 +102,9 @@ impl Model {
             leaver_external_id_hash: _,
             deactivated_at: _,
             suspended_at: _,
-            given_up_email: _,
-            doubted_email_hash: _,
-            contested_email_hash: _,
-            had_directory: _,
+            vacated_at: _,
+            is_held: _,
+            email_verified_at: _,
         } = self;
         [
             display_name.clone(),

@@ -3,7 +3,6 @@
 use kernel::PersonName;
 
 use super::Model;
-use crate::domain::account_matching::names_differ;
 
 impl Model {
     pub(crate) fn name(&self) -> PersonName {
@@ -27,16 +26,6 @@ impl Model {
     /// Returns true if the name is not the directory's, and was stored with its parts. Empty parts are then intended.
     pub(crate) fn has_edited_name(&self) -> bool {
         self.name_version > 0 && self.display_name != self.directory_name
-    }
-
-    /// Returns true if the account has a name, and the person whom a directory calls `name` has another.
-    pub(crate) fn has_other_name(&self, name: &str) -> bool {
-        // A person who has arrived without a name is called after their address.
-        let local_part = self.email.split('@').next().unwrap_or_default();
-        let own = [&self.display_name, &self.directory_name];
-        let mut own =
-            own.into_iter().filter(|own| !own.is_empty() && *own != local_part).peekable();
-        name != local_part && own.peek().is_some() && own.all(|own| names_differ(own, name))
     }
 
     /// Sets a name that was entered in Usher. SSO leaves it alone, even if only its parts are new.

@@ -7,7 +7,11 @@ use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait as _,
 };
 
-use super::{is_undo_obsolete, parse_token, single_use::find_by_token};
+use super::{
+    parse_token,
+    single_use::find_by_token,
+    work_mailboxes::{may_reset, may_undo},
+};
 use crate::{
     Identity,
     entity::{linked_identity, social_provider, ticket::Purpose, user},
@@ -45,11 +49,15 @@ pub(crate) async fn inspect(
             let is_party = [&user.email, &user.former_email].contains(&&link.email);
             link.email_dispute = user.dispute().filter(|_| is_party);
             if link.state() == ChallengeState::Pending
-                && is_undo_obsolete(identity.database.read(), &found, &user).await?
+                && !may_undo(identity.database.read(), &found, &user).await?
             {
                 link.set_state(ChallengeState::Expired);
             }
         } else if link.state() == ChallengeState::Pending {
+            if !may_reset(identity.database.read(), &found, &user).await? {
+                link.set_state(ChallengeState::Expired);
+                return Ok(InspectChallengeLinkResponse { challenge: Some(link) });
+            }
             link.social_providers = usable_providers(identity.database.read(), &user).await?;
             // The link may have gone to the recovery address.
             link.email = user.email;

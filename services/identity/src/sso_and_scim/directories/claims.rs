@@ -74,10 +74,8 @@ impl Claims {
         shown.take(100).map(|(name, value)| (cut(name), cut(&value.to_string()))).collect()
     }
 
-    /// Returns whether an address is the `email` or a user name. `None` if the token has no address.
-    pub(super) fn names_address(&self, address: &str) -> Option<bool> {
-        let mut named = [self.email.as_ref()?].into_iter().chain(&self.user_names);
-        Some(named.any(|named| named.as_str() == address))
+    pub(super) fn verified_email(&self) -> Option<&EmailAddress> {
+        self.email.as_ref().filter(|_| self.is_verified == Some(true))
     }
 
     pub(super) fn has_unusable_email(&self) -> bool {

@@ -1,6 +1,6 @@
 use api::identity::v1::{
     CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
-    CreateDirectoryResponse, Directory, IdentifierRelation,
+    CreateDirectoryResponse, Directory,
 };
 use db::Transaction;
 use kernel::{Fields, Mask, parse_key};
@@ -24,7 +24,7 @@ use crate::{
     },
 };
 
-/// Creates a directory. Only the operator may do this, because it can sign in to every account at its domains.
+/// Creates a directory. Only the operator may do this, because it can take the invitations at its domains.
 ///
 /// The directory is not called: it may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
 pub(crate) async fn create(
@@ -75,7 +75,7 @@ fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<
     let row = directory::Model {
         id: identity.clock.new_id(),
         version: 1,
-        identifier_relation: IdentifierRelation::Unknown.into(),
+        refuses_address_subjects: true,
         issuer: fields
             .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
             .unwrap_or_default(),

@@ -40,12 +40,15 @@ impl Failure {
     }
 
     /// Creates the failure of a person whose account is in doubt.
-    pub(super) fn of_conflict(conflict: Box<directory_conflict::Model>) -> Self {
+    pub(super) fn of_conflict(conflict: directory_conflict::Model) -> Self {
         let reason = format!(
             "the account {} may be another person's: see the directory's conflicts",
             conflict.account_id
         );
-        Self { conflict: Some(conflict), ..Self::new(DirectoryFailure::AddressReused, reason) }
+        Self {
+            conflict: Some(Box::new(conflict)),
+            ..Self::new(DirectoryFailure::AddressReused, reason)
+        }
     }
 
     /// Creates the failure of a step, with the error and all its causes.

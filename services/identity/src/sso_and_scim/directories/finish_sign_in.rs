@@ -1,6 +1,6 @@
 use api::identity::v1::{
-    CreateSessionResponse, FinishDirectorySignInRequest, FinishDirectorySignInResponse,
-    SignInOutcome,
+    CreateSessionResponse, DirectoryFailure::AccountUnusable, FinishDirectorySignInRequest,
+    FinishDirectorySignInResponse, SignInOutcome,
 };
 use sea_orm::EntityTrait as _;
 
@@ -27,16 +27,17 @@ use crate::{
             sso_linking::{FederatedLogin, or_invited_name},
         },
     },
-    domain::required_factors::Goal,
-    entity::{directory, directory_conflict, scim_user, user},
+    domain::{identifiers, required_factors::Goal},
+    entity::{directory, directory_binding, directory_conflict, former_address, user},
     error::Error,
-    foundation::{candidates::twins, device::Device},
+    foundation::{bindings::Candidate, device::Device},
+    sso_and_scim::scim_provisioning::waiting_users,
 };
 
 /// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.
 ///
 /// A failure is part of the answer, so that the page can still lead on. The operator gets its exact reason. If the
-/// person needs a second factor, no account changes before its challenge is done.
+/// person needs a second factor, the account is linked only once its challenge is done.
 ///
 /// Events: `identity.user.changed.v1` if an account is linked, and `identity.account.mail.v1` for the emails about that
 /// and about a new browser.
@@ -134,12 +135,17 @@ async fn sign_in(
     claims: Claims,
     device: &Device,
 ) -> Result<Result<CreateSessionResponse, Failure>, Error> {
+    end_outdated_subject(identity, row, &claims.subject).await?;
+    if let Some(email) = claims.verified_email() {
+        waiting_users::match_address(identity, row.id, email.as_str()).await?;
+    }
     let AccountMatch {
-        account,
+        mut account,
         policy,
         vouched_email,
         has_link,
-        needs_code,
+        needs_proof,
+        waiting_user,
         invited_phone,
         invited_name,
         signed_up_with,
@@ -147,6 +153,13 @@ async fn sign_in(
         Ok(matched) => matched,
         Err(failure) => return Ok(Err(failure)),
     };
+    if let (Some(user), Some(id), false) =
+        (waiting_user, account.as_ref().map(|it| it.id), needs_proof)
+    {
+        waiting_users::bind_for_holder(identity, row.id, user, id).await;
+        // The binding may have changed the account's address.
+        account = user::Entity::find_by_id(id).one(identity.database.read()).await?;
+    }
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
@@ -158,23 +171,14 @@ async fn sign_in(
         (None, None) => None,
     };
     let user = user.ok_or(Error::ChallengeInvalid)?;
-    if let Err(failure) = sign_in_account::check_usable(row, &claims, &user) {
-        return Ok(Err(failure));
+    if user.status == user::Status::Suspended && !needs_proof {
+        return Ok(Err(Failure::new(
+            AccountUnusable,
+            format!("the account {} is suspended", user.id),
+        )));
     }
-    let is_address_in_doubt = match &vouched_email {
-        Some(vouched) => Some(vouched.as_str() != user.email),
-        // People may be able to type an unverified address, so it can raise a doubt, but not end one.
-        None => has_other_address(&tx, row, &claims, &user).await?.then_some(true),
-    };
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
     let was_linked = user.subject_at(row.id) == Some(&claims.subject);
-    if was_linked
-        && user.provisioned_by != Some(row.id)
-        && let Some(email) = vouched_email.as_ref().filter(|email| email.as_str() != user.email)
-    {
-        let name = claims.name.as_ref().map_or("", |name| &name.display_name);
-        twins::note_sign_in(identity, &tx, row, &user, email, name).await?;
-    }
     let mut progress = match has_link {
         true => ChallengeProgress {
             goal: Goal::SignIn,
@@ -194,10 +198,10 @@ async fn sign_in(
         directory: row.id,
         subject: claims.subject,
         was_linked,
-        needs_code,
+        needs_proof,
+        is_connecting: pending.session.is_some(),
         account_email: user.email.clone(),
         vouched_email: vouched_email.map(String::from),
-        is_address_in_doubt,
         name: Some(name.display_name).filter(|it| !it.is_empty()),
         given_name: name.given_name,
         family_name: name.family_name,
@@ -215,19 +219,32 @@ async fn sign_in(
     admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
 }
 
-/// Returns true if a token that vouches for no address has only other ones than the account.
-async fn has_other_address(
-    connection: &db::Connection,
+/// Ends a subject that is an address, if SCIM has moved or deactivated that. Releases up to 0.6.0 leave it in place.
+async fn end_outdated_subject(
+    identity: &Identity,
     row: &directory::Model,
-    claims: &Claims,
-    user: &user::Model,
-) -> Result<bool, Error> {
-    if claims.names_address(&user.email) != Some(false) {
-        return Ok(false);
+    subject: &str,
+) -> Result<(), Error> {
+    if !identifiers::is_address(subject) {
+        return Ok(());
     }
-    // The token may have only the person's user name, which SCIM has sent beside their address.
-    let record = scim_user::Entity::find_by_id((user.id, row.id)).one(connection).await?;
-    let Some(record) = record else { return Ok(true) };
-    let user_name = record.parse_record()?.user_name.to_lowercase();
-    Ok(claims.names_address(&user_name) == Some(false))
+    let tx = identity.database.begin().await?;
+    let linked = Candidate::lock(&tx, row.id, user::of_subject(row.id, subject)).await?;
+    let Some(Candidate { mut account, record }) = linked else { return Ok(()) };
+    let subject = subject.to_lowercase();
+    // A broker may put its own name before the address, as in `samlp|acme|ann@example.com`.
+    let named = subject.rsplit(['|', ':']).next().unwrap_or_default();
+    let is_named = |record: &scim::User| {
+        record.addresses().iter().any(|address| address.to_lowercase() == named)
+    };
+    let record = record.map(|record| record.parse_record()).transpose()?;
+    let former = former_address::periods(&tx, account.id).await?;
+    let was_own = account.email == named || former.iter().any(|held| held.email == named);
+    let has_moved = was_own && record.is_some_and(|record| !is_named(&record));
+    if has_moved || account.is_leaver() {
+        let before = account.clone();
+        directory_binding::end_address_subject(&mut account, row.id);
+        user::save(&tx, &before, &account).await?;
+    }
+    Ok(tx.commit().await?)
 }

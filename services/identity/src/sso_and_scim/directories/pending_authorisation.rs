@@ -27,6 +27,9 @@ pub(crate) struct PendingAuthorisation {
     pub link_token: String,
     /// The session of a person who wants to connect their account.
     pub session: Option<Uuid>,
+    /// The token of a challenge in which a social sign-in proves the holder of an account. May be empty.
+    #[serde(default)]
+    pub challenge_token: String,
     /// The session of the platform owner, if this is a trial sign-in.
     pub trial_session: Option<Uuid>,
     pub application: Option<Uuid>,

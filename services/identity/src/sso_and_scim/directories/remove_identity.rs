@@ -12,9 +12,9 @@ use crate::{
     foundation::{events::publish_names, links::revocation, permissions::require_manager},
 };
 
-/// Separates an account from its directory, and ends the sessions that began there. The person can ask for a password.
+/// Separates an account from its directory, and ends the sessions that began there.
 ///
-/// An account that a directory provisions stays provisioned. It gets no password, and its next SSO sign-in links it.
+/// An account that a directory provisions stays provisioned. It gets no password, and needs a new binding for SSO.
 /// Only if its address is outside that directory's domains does the provisioning end too.
 ///
 /// Needs `users.manage` at the platform. The call is idempotent. Event: `identity.user.changed.v1`.
@@ -36,7 +36,7 @@ pub(crate) async fn remove_identity(
     if let Some(directory) = user.provisioned_by
         && !user.is_at(&directory_domain::of(&tx, directory).await?)
     {
-        directory_binding::release(&tx, &mut user).await?;
+        directory_binding::release(&mut user);
         user.updated_at = user.next_update(now);
         user.into_active_model().reset_all().update(&*tx).await?;
         let fields = vec!["provisioned_by_id".to_owned()];

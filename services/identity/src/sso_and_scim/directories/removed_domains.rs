@@ -1,8 +1,7 @@
 //! The clean-up after a directory has lost domains, or was deleted.
 //!
 //! 1. The SSO sessions at those domains end, because the directory no longer vouches for these people.
-//! 2. The addresses that its SCIM records have given up there are noted on the accounts.
-//! 3. A deleted directory unlinks and releases its accounts, and its row goes.
+//! 2. A deleted directory deletes its SCIM users, unlinks and releases its accounts, and its row goes.
 //!
 //! The call does the first batch, and a timer the others. So no transaction locks all people of a large directory.
 
@@ -18,9 +17,7 @@ use crate::{
     Identity,
     entity::{
         directory::{Column, Entity, Model},
-        directory_binding, directory_domain,
-        scim_user::{self, given_up_addresses},
-        session, user,
+        directory_binding, directory_domain, scim_user, session, user,
     },
 };
 
@@ -38,17 +35,11 @@ pub(super) async fn begin(
     former_domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
     let domains = directory_domain::of(tx, row.id).await?;
-    for added in domains.iter().filter(|domain| !former_domains.contains(domain)) {
-        given_up_addresses::forget(tx, row.id, added).await?;
-    }
     if !row.is_deleted && former_domains.iter().all(|domain| domains.contains(domain)) {
         return Ok(Vec::new());
     }
-    let removed = row.removed_domains().chain(former_domains.iter().cloned());
-    row.removed_domains =
-        Vec::from_iter(removed.filter(|domain| !domains.contains(domain))).join(" ");
     row.sign_out_after_id = Some(Uuid::nil());
-    row.clean_up_after = Some(Uuid::nil());
+    row.clean_up_after = row.is_deleted.then(Uuid::nil);
     run_batch(identity, tx, row, &domains).await
 }
 
@@ -77,14 +68,15 @@ async fn run_batch(
     domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
     let ended = sign_out(identity, tx, &mut row, domains).await?;
-    if row.sign_out_after_id.is_none() && note_addresses(identity, tx, &mut row, domains).await? {
-        if !row.is_deleted {
-            row.removed_domains.clear();
-            row.clean_up_after = None;
-        } else if release_accounts(tx, row.id, identity.clock.now()).await? {
-            Entity::delete_by_id(row.id).exec(&**tx).await?;
-            return Ok(ended);
-        }
+    let now = identity.clock.now();
+    if !row.is_deleted {
+        row.clean_up_after = None;
+    } else if row.sign_out_after_id.is_none()
+        && delete_users(tx, row.id, now).await?
+        && release_accounts(tx, row.id, now).await?
+    {
+        Entity::delete_by_id(row.id).exec(&**tx).await?;
+        return Ok(ended);
     }
     row.into_active_model().reset_all().update(&**tx).await?;
     Ok(ended)
@@ -106,23 +98,12 @@ async fn sign_out(
     identity.end_directory_sessions(tx, &Vec::from_iter(outside.map(|account| account.id))).await
 }
 
-/// Checks the next SCIM records, and deletes those of a deleted directory. Returns true if they were the last.
-async fn note_addresses(
-    identity: &Identity,
-    tx: &Transaction,
-    row: &mut Model,
-    domains: &[String],
-) -> Result<bool, DbErr> {
-    let Some(after) = row.clean_up_after else { return Ok(true) };
-    let records = scim_user::batch_after(tx, row.id, after).await?;
-    let Some(last) = records.last() else { return Ok(true) };
-    row.clean_up_after = Some(last.sort_key);
-    given_up_addresses::note(tx, row, domains, &records, identity.clock.now()).await?;
-    if row.is_deleted {
-        let accounts = Vec::from_iter(records.iter().map(|record| record.user_id));
-        directory_binding::delete_records(tx, row.id, &accounts).await?;
-    }
-    Ok(records.len() < scim_user::BATCH)
+/// Deletes the next SCIM users of a deleted directory. Returns true if they were the last.
+async fn delete_users(tx: &Transaction, directory: Uuid, now: Time) -> Result<bool, DbErr> {
+    let next = scim_user::of(directory).select_only().column(scim_user::Column::UserId);
+    let accounts: Vec<Uuid> = next.limit(session::PART as u64).into_tuple().all(&**tx).await?;
+    scim_user::delete_all(tx, directory, &accounts, now).await?;
+    Ok(accounts.len() < session::PART)
 }
 
 /// Unlinks and releases the next accounts of a deleted directory. Returns true if they were the last.

@@ -71,6 +71,9 @@ impl Settings {
         if mask.has("form_post") {
             row.uses_form_post = wanted.form_post;
         }
+        if mask.has("requires_equal_ids") {
+            row.requires_equal_ids = wanted.requires_equal_ids;
+        }
         if mask.has("trusts_mfa") {
             row.trusts_mfa = wanted.trusts_mfa;
         }

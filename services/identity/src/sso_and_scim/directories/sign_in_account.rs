@@ -2,22 +2,23 @@
 //!
 //! | The sign-in began | The account is |
 //! |---|---|
-//! | on the page of an account | that one, if the token has its subject or claims its address |
-//! | with the link of an invitation | the invitee's, if the token has its subject or claims the invited address, also as a user name |
-//! | with an address | the one with the token's subject, or else the one that [`crate::domain::account_matching`] finds |
+//! | on the page of an account | that one, if the token is bound to it or claims its address |
+//! | with the link of an invitation | the invitee's, if the token is bound to it or claims the invited address, also as a user name |
+//! | with an address | the one to which the token is [bound](crate::foundation::bindings), or else the one at its verified address |
 //!
-//! An account in use that only its SCIM `externalId` finds needs an emailed code, because a directory can give any
-//! `externalId` to any address. So does an unused one, if that is a name or a number, and the token has other addresses.
+//! An account in use that is not bound needs its holder's proof. If it can have none, the sign-in lists a conflict.
 //!
 //! An unverified address alone finds no account: in many directories, people can type any address.
 
 use api::identity::v1::{
-    DirectoryConflictKind::Renamed,
+    DirectoryConflictKind as Kind,
     DirectoryFailure::{
-        AccountUnusable, AddressReused, AddressUnverified, DomainRemoved, NoAccount, OtherPerson,
+        AccountUnusable, AddressUnverified, AnswerInvalid, DomainRemoved, NoAccount, OtherPerson,
     },
 };
+use db::Connection;
 use kernel::{EmailAddress, Uuid};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 
 use super::{
     claims::Claims,
@@ -29,15 +30,16 @@ use crate::{
     accounts::users::removal::unused_accounts,
     authentication::sign_in::{Policy, invitee, sso_linking},
     clients::openid::client,
-    domain::{
-        account_matching::{Address, Doubt, Identifier},
-        issuer::IssuerKind,
-    },
+    domain::{identifiers, issuer::IssuerKind},
     entity::{
-        directory, directory_binding, directory_conflict, scim_user::given_up_addresses, user,
+        directory,
+        directory_conflict::{self, Claimant},
+        scim_user,
+        user::{self, Status},
     },
     error::Error,
-    foundation::candidates::Candidates,
+    foundation::bindings::{self, Candidate},
+    sso_and_scim::scim_provisioning::waiting_users,
 };
 
 /// The account that a person of a directory gets.
@@ -50,8 +52,10 @@ pub(super) struct AccountMatch {
     pub vouched_email: Option<EmailAddress>,
     /// True if the link of an invitation has proved the mailbox of an account that is not in use.
     pub has_link: bool,
-    /// True if an emailed code must prove the mailbox first. An old or forwarded link must not take an account in use.
-    pub needs_code: bool,
+    /// True if the person must first prove that the account is theirs.
+    pub needs_proof: bool,
+    /// The SCIM user that this sign-in binds.
+    pub waiting_user: Option<Uuid>,
     /// The number that the inviter has named. May be empty.
     pub invited_phone: String,
     /// The name in the invitation whose link began the sign-in. May be empty.
@@ -60,226 +64,246 @@ pub(super) struct AccountMatch {
     pub signed_up_with: Option<Uuid>,
 }
 
-/// The account that the token alone leads to.
-#[derive(Default)]
-struct Found {
-    /// The account with the token's subject, as its link or as its `externalId`.
-    known: Option<user::Model>,
-    /// Otherwise the account with the address that the token vouches for.
-    holder: Option<user::Model>,
-    needs_code: bool,
-    conflict: Option<Box<directory_conflict::Model>>,
+/// A verified token of a directory.
+struct Person<'a> {
+    identity: &'a Identity,
+    row: &'a directory::Model,
+    domains: Vec<String>,
+    claims: &'a Claims,
+    vouched_email: Option<EmailAddress>,
 }
 
-/// Chooses the account. This calls the organisation service, so no transaction may be open.
+/// Chooses the account, and changes nothing. This calls the organisation service, so no transaction may be open.
 pub(super) async fn find_account(
     identity: &Identity,
     row: &directory::Model,
     pending: &PendingAuthorisation,
     claims: &Claims,
 ) -> Result<Result<AccountMatch, Failure>, Error> {
+    if let Some(failure) = refuse_subject(row, claims) {
+        return Ok(Err(failure));
+    }
     let database = identity.database.read();
     let domains = row.domains(database).await?;
-    let is_own = |email: &&EmailAddress| domains.iter().any(|it| it == email.domain());
     let vouched_email =
-        claims.email.as_ref().filter(is_own).filter(|_| claims.is_verified == Some(true)).cloned();
-    let Found { known, holder: vouched_holder, needs_code, conflict } =
-        match user::of_subject(row.id, &claims.subject).one(database).await? {
-            Some(linked) if !linked.has_cause(user::Cause::Directory) => {
-                Found { known: Some(linked), ..Found::default() }
-            }
-            _ => find_by_rule(identity, row, &domains, claims, vouched_email.as_ref()).await?,
-        };
-    // A person who is signed in has proved their account.
-    let needs_code = needs_code && pending.session.is_none();
-    if let Some(conflict) = conflict.clone().filter(|_| pending.session.is_none()) {
-        return Ok(Err(Failure::of_conflict(conflict)));
+        claims.verified_email().filter(|it| user::has_domain(it.as_str(), &domains));
+    let mut person =
+        Person { identity, row, domains, claims, vouched_email: vouched_email.cloned() };
+    let bound = match person.find_bound().await? {
+        Ok(bound) => bound,
+        Err(failure) => return Ok(Err(failure)),
+    };
+    let mut matched = match person.choose(pending, bound.as_ref()).await? {
+        Ok(matched) => matched,
+        Err(failure) => return Ok(Err(failure)),
+    };
+    let Some(account) = &matched.account else { return Ok(Ok(matched)) };
+    let vouched = person.vouched_email.as_ref().map(EmailAddress::as_str);
+    matched.waiting_user =
+        waiting_users::find_for_holder(database, row, account, &claims.subject, vouched).await?;
+    // The binding of a waiting user ends a deactivation.
+    let is_usable = !account.is_disputed()
+        && (account.status != Status::Suspended || matched.waiting_user.is_some());
+    if bound.is_none() {
+        let candidate = Candidate::read(database, row.id, account.clone()).await?;
+        let is_unlinked = account.subject_at(row.id).is_none();
+        let is_open = candidate.is_open_to(database, row, &person.domains, &claims.subject).await?
+            || is_unlinked && pending.session.is_some();
+        // Somebody else may know a password that must change.
+        matched.needs_proof = !is_open
+            && is_unlinked
+            && is_usable
+            && account.is_in_use()
+            && account.has_own_way_in()
+            && !account.must_change_password;
+        if !is_open && !matched.needs_proof {
+            return Ok(Err(person.conflict(account)));
+        }
+    } else if account.status == Status::Suspended
+        && matched.waiting_user.is_some_and(|user| user != account.id)
+        && account.subject_at(row.id).is_some_and(|subject| identifiers::stable(subject).is_none())
+    {
+        // The provider has a new user, and may have given it a leaver's subject, such as a login name.
+        return Ok(Err(person.conflict(account)));
+    } else if !is_usable {
+        let reason = format!("the account {} is suspended, or two addresses want it", account.id);
+        return Ok(Err(Failure::new(AccountUnusable, reason)));
     }
-    let vouched = vouched_email.as_ref().map(EmailAddress::as_str);
-    // `check_usable` has the better reason for a suspended account.
-    if let Some(user) = known.as_ref().filter(|it| it.status != user::Status::Suspended)
-        && !sso_linking::reaches(database, row.id, &domains, user, vouched).await?
+    // A binding gives the account its user's address.
+    if matched.waiting_user.is_none()
+        && !sso_linking::reaches(database, row.id, &person.domains, account, vouched).await?
     {
         let reason = format!(
             "the account {} is outside the directory's domains, and cannot move to the token's address: \
             add its domain again, or separate it",
-            user.id
+            account.id
         );
         return Ok(Err(Failure::new(DomainRemoved, reason)));
-    }
-    let actual_email = match (&vouched_email, &known) {
-        (None, Some(known)) => known.email.clone(),
-        _ => claims.email.clone().map(String::from).unwrap_or_default(),
-    };
-    let other_person = |expected_email, reason| Failure {
-        mismatch: Mismatch { expected_email, actual_email },
-        ..Failure::new(OtherPerson, reason)
-    };
-    let mut matched = AccountMatch { vouched_email, needs_code, ..AccountMatch::default() };
-
-    if let Some(session) = pending.session {
-        let (_, user) = identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
-        let is_same_person = match known {
-            Some(known) => known.id == user.id,
-            None if conflict.is_some_and(|it| it.account_id == user.id && it.kind() == Renamed) => {
-                true
-            }
-            None => {
-                claims.email.as_ref().is_some_and(|it| it.as_str() == user.email)
-                    && !given_up_addresses::is_address_given_up(database, &user).await?
-            }
-        };
-        if !is_same_person {
-            return Ok(Err(other_person(
-                user.email,
-                "a person wanted to connect their account to the identity of another one",
-            )));
-        }
-        let identifiers = directory_binding::read_identifiers(database, row, &user).await?;
-        if identifiers.compare_subject(&claims.subject) == Identifier::Other {
-            let email = EmailAddress::parse(&user.email).ok();
-            let by_session = find_by_rule(identity, row, &domains, claims, email.as_ref()).await?;
-            if let Some(conflict) = by_session.conflict {
-                return Ok(Err(Failure::of_conflict(conflict)));
-            }
-        }
-        matched.account = Some(user);
-    } else if let Some(invitee) = find_invitee(identity, pending).await? {
-        let invited = claims
-            .email
-            .iter()
-            .chain(&claims.user_names)
-            .find(|it| it.as_str() == invitee.email)
-            .filter(is_own);
-        let holder = match invited {
-            Some(email) => {
-                user::of_email(email).one(database).await?.filter(|it| it.id == invitee.id)
-            }
-            None => None,
-        };
-        if known.is_none() && holder.is_some() && matched.vouched_email.as_ref() != invited {
-            let by_invitation = find_by_rule(identity, row, &domains, claims, invited).await?;
-            if let Some(conflict) = by_invitation.conflict {
-                return Ok(Err(Failure::of_conflict(conflict)));
-            }
-        }
-        let is_unused = holder.as_ref().is_some_and(|it| it.status == user::Status::Invited);
-        // A verified `email` says nothing about a user name.
-        let is_vouched = invited.is_some() && matched.vouched_email.as_ref() == invited;
-        matched.account = match known {
-            Some(known) if known.id == invitee.id => Some(known),
-            // The person has a new address, and was invited at that. Their account takes the invitation over.
-            Some(known) => (is_unused && is_vouched).then_some(known),
-            // Linking the account of a user name would leave the person with two, and their real one without SSO.
-            None if is_unused
-                && vouched_holder.is_some_and(|it| it.status != user::Status::Invited) =>
-            {
-                None
-            }
-            None => {
-                matched.has_link = is_unused;
-                matched.needs_code = !is_unused && !is_vouched;
-                holder
-            }
-        };
-        if matched.has_link {
-            invitee.reserve_use(identity).await?;
-        }
-        if matched.account.as_ref().is_some_and(|it| it.id == invitee.id) {
-            return Ok(Ok(AccountMatch {
-                policy: invitee.policy,
-                invited_phone: invitee.phone,
-                invited_name: invitee.name.display_name,
-                ..matched
-            }));
-        }
-        if matched.account.is_none() {
-            return Ok(Err(other_person(
-                invitee.email,
-                "the token is not that of the invited address",
-            )));
-        }
-    } else if known.is_some() {
-        matched.account = known;
-    } else {
-        if matched.vouched_email.is_none() {
-            return Ok(Err(unverified(row, claims)));
-        }
-        matched.account = vouched_holder;
-        if !is_expected(identity, matched.account.as_ref()).await? {
-            match pending.application {
-                Some(id) if client::registers_directory_people(identity, id).await? => {
-                    matched.signed_up_with = Some(id)
-                }
-                _ => {
-                    return Ok(Err(Failure::new(
-                        NoAccount,
-                        "the person has no account and no invitation, and registration is off",
-                    )));
-                }
-            }
-        }
-    }
-    if let Some(account) = &matched.account {
-        matched.policy = Policy::fetch(identity, account.id, None).await?;
     }
     Ok(Ok(matched))
 }
 
-/// Finds the account of a leaver, or of a person who is not linked. `email` is the address that they have proved.
-async fn find_by_rule(
-    identity: &Identity,
-    row: &directory::Model,
-    domains: &[String],
-    claims: &Claims,
-    email: Option<&EmailAddress>,
-) -> Result<Found, Error> {
-    let database = identity.database.read();
-    let name = claims.name.as_ref().map_or("", |name| &name.display_name);
-    let candidates =
-        Candidates::of_sign_in(database, row, domains, &claims.subject, name, email).await?;
-    let account = match candidates.decide(&identity.clock) {
-        Ok(Some(account)) => account,
-        other => return Ok(Found { conflict: other.err(), ..Found::default() }),
-    };
-    let user = account.user.clone();
-    let is_vouched = matches!(account.candidate.address, Address::Main | Address::Recorded);
-    if account.candidate.identifier == Identifier::Unknown {
-        return Ok(Found { holder: Some(user), ..Found::default() });
+impl Person<'_> {
+    fn database(&self) -> &Connection {
+        self.identity.database.read()
     }
-    let may_be_chance = account.candidate.identifier == Identifier::Alike
-        && claims.names_address(&user.email) == Some(false);
-    let needs_code =
-        !is_vouched && (!user.is_new() || may_be_chance) && !candidates.is_confirmed(user.id);
-    let mut conflict = None;
-    // The code would go to a mailbox that may be somebody else's.
-    if needs_code && given_up_addresses::is_address_given_up(database, &user).await? {
-        conflict = Some(Box::new(candidates.claimant.conflict(
-            &identity.clock,
-            Doubt::Renamed,
-            &user,
-            None,
-        )));
+
+    fn claimant(&self) -> Claimant {
+        let name = self.claims.name.as_ref().map_or("", |name| &name.display_name);
+        let email = self.vouched_email.as_ref().map_or("", EmailAddress::as_str);
+        Claimant::of_sign_in(self.row.id, &self.claims.subject, name, email)
     }
-    Ok(Found { known: Some(user), holder: None, needs_code, conflict })
+
+    /// Returns the account to which the subject is bound. A waiting user with that identifier vouches for its address.
+    async fn find_bound(&mut self) -> Result<Result<Option<user::Model>, Failure>, Error> {
+        let (directory, subject) = (self.row.id, self.claims.subject.as_str());
+        if let Some(linked) = user::of_subject(directory, subject).one(self.database()).await? {
+            return Ok(Ok(Some(linked)));
+        }
+        let identified = bindings::find_identified(self.database(), directory, subject).await?;
+        let first = identified.first();
+        if let Some(record) =
+            first.filter(|first| first.is_stand_in()).and_then(|first| first.record.as_ref())
+        {
+            let recorded = scim_user::address_of(&record.parse_record()?, &self.domains);
+            self.vouched_email = self.vouched_email.take().or(recorded);
+            // The deactivation has suspended the account in use at that address. If it is active, staff have resumed it.
+            let holder = user::Entity::find().filter(user::Column::Email.eq(self.claimant().email));
+            let is_resumed =
+                |holder: user::Model| holder.is_in_use() && holder.status == Status::Active;
+            if !record.is_active && !holder.one(self.database()).await?.is_some_and(is_resumed) {
+                return Ok(Err(Failure::new(AccountUnusable, "SCIM has deactivated the person")));
+            }
+        }
+        let now = self.identity.clock.now();
+        let bound = bindings::find_for_subject(self.database(), &self.claimant(), now).await?;
+        Ok(match first.filter(|first| bound.is_none() && !first.is_stand_in()) {
+            // The account has the person's SCIM user, but another subject.
+            Some(other) => Err(self.conflict(&other.account)),
+            None => Ok(bound),
+        })
+    }
+
+    /// Returns the account that the person wants, whether or not they may have it.
+    async fn choose(
+        &self,
+        pending: &PendingAuthorisation,
+        bound: Option<&user::Model>,
+    ) -> Result<Result<AccountMatch, Failure>, Error> {
+        let identity = self.identity;
+        let mut matched =
+            AccountMatch { vouched_email: self.vouched_email.clone(), ..AccountMatch::default() };
+        matched.account = match (bound, &self.vouched_email) {
+            (None, Some(email)) => user::of_email(email).one(self.database()).await?,
+            _ => bound.cloned(),
+        };
+        if let Some(session) = pending.session {
+            let (_, user) =
+                identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
+            let has_address =
+                self.claims.email.as_ref().is_some_and(|it| it.as_str() == user.email);
+            if !bound.map_or(has_address, |bound| bound.id == user.id) {
+                let reason =
+                    "a person wanted to connect their account to the identity of another one";
+                return Ok(Err(self.other_person(bound, user.email, reason)));
+            }
+            matched.account = Some(user);
+        } else if let Some(invitee) = find_invitee(identity, pending).await? {
+            let invited = self.find_invited(&invitee).await?;
+            let is_offer = invited.as_ref().is_some_and(|it| it.status == Status::Invited);
+            let is_vouched = self.claimant().email == invitee.email;
+            matched.account = match (bound, matched.account) {
+                // The person has a new address, and was invited at that. Their account takes the invitation over.
+                (Some(_), own) => own.filter(|own| own.id == invitee.id || is_offer && is_vouched),
+                // Linking the account of a user name would leave the person with two, and their real one without SSO.
+                (None, Some(own)) if is_offer && own.status != Status::Invited => None,
+                (None, _) => invited,
+            };
+            let Some(account) = &matched.account else {
+                let reason = "the token is not that of the invited address";
+                return Ok(Err(self.other_person(bound, invitee.email, reason)));
+            };
+            if account.id == invitee.id {
+                let has_link = bound.is_none() && !account.is_in_use();
+                if has_link {
+                    invitee.reserve_use(identity).await?;
+                }
+                return Ok(Ok(AccountMatch {
+                    has_link,
+                    policy: invitee.policy,
+                    invited_phone: invitee.phone,
+                    invited_name: invitee.name.display_name,
+                    ..matched
+                }));
+            }
+        } else if bound.is_none() && self.vouched_email.is_none() {
+            return Ok(Err(unverified(self.row, self.claims)));
+        } else if !is_expected(identity, matched.account.as_ref()).await? {
+            match pending.application {
+                Some(id) if client::registers_directory_people(identity, id).await? => {
+                    matched.signed_up_with = Some(id);
+                }
+                _ => {
+                    let reason =
+                        "the person has no account and no invitation, and registration is off";
+                    return Ok(Err(Failure::new(NoAccount, reason)));
+                }
+            }
+        }
+        if let Some(account) = &matched.account {
+            matched.policy = Policy::fetch(identity, account.id, None).await?;
+        }
+        Ok(Ok(matched))
+    }
+
+    /// Returns the invitee's account, if it still has the invited address, and the token claims that.
+    async fn find_invited(&self, invitee: &invitee::Invitee) -> Result<Option<user::Model>, Error> {
+        let named = self.claims.email.iter().chain(&self.claims.user_names);
+        let named = named.chain(&self.vouched_email).find(|it| it.as_str() == invitee.email);
+        let Some(email) = named.filter(|it| user::has_domain(it.as_str(), &self.domains)) else {
+            return Ok(None);
+        };
+        Ok(user::of_email(email).one(self.database()).await?.filter(|it| it.id == invitee.id))
+    }
+
+    /// Returns the failure that lists a conflict about an account.
+    fn conflict(&self, account: &user::Model) -> Failure {
+        let clock = &self.identity.clock;
+        let mut claimant = self.claimant();
+        if let Some(claimed) = self.claims.email.as_ref().filter(|_| claimant.email.is_empty()) {
+            claimant.email = claimed.to_string();
+        }
+        if account.is_held && !account.is_in_use() {
+            let held =
+                directory_conflict::Model::of_leaver(clock, Kind::Deactivation, &claimant, account);
+            return Failure { cause: AccountUnusable, ..Failure::of_conflict(held) };
+        }
+        Failure::of_conflict(directory_conflict::Model::new(clock, &claimant, account, None))
+    }
+
+    fn other_person(
+        &self,
+        bound: Option<&user::Model>,
+        expected_email: String,
+        reason: &str,
+    ) -> Failure {
+        let actual_email = match (&self.vouched_email, bound) {
+            (None, Some(bound)) => bound.email.clone(),
+            _ => self.claims.email.clone().map(String::from).unwrap_or_default(),
+        };
+        Failure {
+            mismatch: Mismatch { expected_email, actual_email },
+            ..Failure::new(OtherPerson, reason)
+        }
+    }
 }
 
-/// Refuses an account that is another person's, or to which nobody can sign in.
-pub(super) fn check_usable(
-    row: &directory::Model,
-    claims: &Claims,
-    user: &user::Model,
-) -> Result<(), Failure> {
-    let id = user.id;
-    if directory_binding::of_link(row, user).compare_subject(&claims.subject) == Identifier::Other {
-        let reason = format!("the address is that of the account {id}, which has another subject");
-        return Err(Failure::new(AddressReused, reason));
-    }
-    if user.status == user::Status::Suspended || user.is_disputed() {
-        let reason = format!("the account {id} is suspended, or two addresses want it");
-        return Err(Failure::new(AccountUnusable, reason));
-    }
-    Ok(())
+/// Refuses a subject that would pass to the next holder of a mailbox.
+pub(super) fn refuse_subject(row: &directory::Model, claims: &Claims) -> Option<Failure> {
+    let reason =
+        "the token's subject is an email address: have the provider send an ID that never changes";
+    (row.refuses_address_subjects && identifiers::is_address(&claims.subject))
+        .then(|| Failure::new(AnswerInvalid, reason))
 }
 
 /// Returns the invitee of the link with which the sign-in began, if the invitation is still pending.
@@ -298,7 +322,7 @@ async fn find_invitee(
 /// An account whose only invitation was revoked lets nobody in.
 async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Result<bool, Error> {
     Ok(match account {
-        Some(user) if user.status == user::Status::Invited => {
+        Some(user) if user.status == Status::Invited => {
             unused_accounts::find_unused(identity, [user.id]).await?.is_empty()
         }
         account => account.is_some(),

@@ -260,7 +260,7 @@ async fn the_platform_owner_keeps_their_password(test_infra: TestInfra) {
 async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (issuer, _) = fixture.with_directory(false).await;
-    issuer.answer_with(staff(), Signature::Genuine);
+    fixture.sign_in_at(&issuer, staff()).await;
     let answer = fixture.sso_callback(&issuer).await;
     for browser_token in [String::new(), fixture.sso_callback(&issuer).await.browser_token] {
         assert_eq!(
@@ -330,24 +330,20 @@ async fn a_late_answer_tells_only_the_way_to_an_application(test_infra: TestInfr
 async fn t36_of_two_simultaneous_subjects_one_gets_the_account(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (issuer, _) = fixture.with_directory(false).await;
+    let email = "bob@staff.example";
+    let invite = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
+    fixture.account("users.invite").users().create_invited_user(invite).await.unwrap();
     let mut answers = Vec::new();
     for number in 0..8 {
         issuer.answer_with(
-            json!({"sub": number.to_string(), "email": STAFF.0, "email_verified": true}),
+            json!({"sub": number.to_string(), "email": email, "email_verified": true}),
             Signature::Genuine,
         );
         answers.push(fixture.sso_callback(&issuer).await);
     }
     let outcomes =
         futures::future::join_all(answers.into_iter().map(|it| fixture.come_back(it))).await;
-    let failures = Vec::from_iter(
-        outcomes
-            .into_iter()
-            .map(Result::unwrap)
-            .filter(|it| it.tokens.is_none())
-            .map(|it| it.failure()),
-    );
-    assert_eq!(failures, [DirectoryFailure::AddressReused; 7]);
+    assert_eq!(outcomes.into_iter().flatten().filter(|answer| answer.tokens.is_some()).count(), 1);
 }
 
 async fn a_session_and_its_program_end_after_twelve_hours(test_infra: TestInfra) {
@@ -474,7 +470,7 @@ async fn the_help_desk_sees_that_a_domain_was_removed(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (issuer, directory) = fixture.with_directory(false).await;
     let id = fixture.sign_in_at(&issuer, staff()).await.user.unwrap().id;
-    assert_eq!(fixture.sign_ins(&id, 1).await[0].methods, ["directory"]);
+    assert_eq!(fixture.sign_ins(&id, 1).await[0].methods, ["password", "directory"]);
     let status = fixture.sign_in_status(&id).await;
     assert_eq!(status.directory_display_name, directory.display_name);
     assert!(!status.is_domain_removed);

@@ -11,7 +11,7 @@ use super::{
     failure::Failure,
     findings::{address_hint, bad, failed_trial, good, missing_amr, warning},
     pending_authorisation::PendingAuthorisation,
-    sign_in_account::{check_usable, find_account, unverified},
+    sign_in_account::{find_account, refuse_subject, unverified},
 };
 use crate::{
     Identity,
@@ -28,6 +28,7 @@ pub(super) async fn finish(
     person: Result<Claims, Failure>,
 ) -> Result<DirectoryTrial, Error> {
     identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
+    let person = person.and_then(|claims| refuse_subject(row, &claims).map_or(Ok(claims), Err));
     let claims = match person {
         Ok(claims) => claims,
         Err(Failure { cause, reason, .. }) => {
@@ -43,10 +44,9 @@ pub(super) async fn finish(
     };
     let domains = row.domains(identity.database.read()).await?;
     let matched = find_account(identity, row, &PendingAuthorisation::default(), &claims).await?;
+    let needs_proof = matched.as_ref().is_ok_and(|it| it.needs_proof);
     let user = matched.and_then(|it| {
-        let user =
-            it.account.ok_or_else(|| Failure::new(NoAccount, "the person has no account"))?;
-        check_usable(row, &claims, &user).map(|()| user)
+        it.account.ok_or_else(|| Failure::new(NoAccount, "the person has no account"))
     });
     if claims.email.is_none() {
         let reason = unverified(row, &claims).reason;
@@ -57,7 +57,7 @@ pub(super) async fn finish(
         directory::pass_trial(&identity.database, row).await?;
     }
     // Without a usable address, only a linked account can be found.
-    let account = (address.ok || user.is_ok()).then(|| account(row, user.as_ref()));
+    let account = (address.ok || user.is_ok()).then(|| account(row, user.as_ref(), needs_proof));
     let mut findings = vec![good("claims", "the ID token is valid"), address];
     findings.extend(account);
     findings.extend([name(&claims, user.as_ref().ok()), mfa(row, &claims)]);
@@ -84,7 +84,11 @@ fn address(row: &directory::Model, claims: &Claims, domains: &[String]) -> Direc
     }
 }
 
-fn account(row: &directory::Model, user: Result<&user::Model, &Failure>) -> DirectoryFinding {
+fn account(
+    row: &directory::Model,
+    user: Result<&user::Model, &Failure>,
+    needs_proof: bool,
+) -> DirectoryFinding {
     match user {
         Ok(user) => {
             let action = match user.status {
@@ -96,7 +100,8 @@ fn account(row: &directory::Model, user: Result<&user::Model, &Failure>) -> Dire
                 }
                 _ => "link, and remove the password of, the account",
             };
-            good("account", format!("a sign-in would {action} {}", user.email))
+            let proof = if needs_proof { ", once its holder has proved it" } else { "" };
+            good("account", format!("a sign-in would {action} {}{proof}", user.email))
         }
         Err(Failure { cause: NoAccount, .. }) => good(
             "account",

@@ -7,7 +7,8 @@ use super::linking;
 use crate::{
     Identity,
     authentication::{
-        sessions::own_session, sign_in::recent_factor_step_up::require_recent_factor,
+        sessions::own_session,
+        sign_in::{Challenge, recent_factor_step_up::require_recent_factor},
     },
     entity::social_provider,
     error::Error,
@@ -42,6 +43,7 @@ pub(crate) async fn begin_sign_in(
         prompt_login,
         max_age,
         locale,
+        challenge_token,
         device: _,
     } = request;
     let mut fields = Fields::default();
@@ -69,7 +71,10 @@ pub(crate) async fn begin_sign_in(
         .await?
         .ok_or(Error::SocialProviderNotFound)?;
 
-    if connect {
+    if !challenge_token.is_empty() {
+        Challenge::find(identity, &challenge_token).await?;
+        pending.challenge_token = challenge_token;
+    } else if connect {
         let caller = caller.ok_or(Error::TokenInvalid)?;
         pending.session = Some(own_session(&caller)?);
         linking::find_target(identity, &pending).await?;

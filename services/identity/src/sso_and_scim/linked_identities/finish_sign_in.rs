@@ -16,6 +16,7 @@ use crate::{
     authentication::{
         sessions::RECENT_PROOF_LIFETIME,
         sign_in::{
+            holder_proof,
             social_linking::{SocialEnrolment, SocialLogin},
             sso_linking::name_after_sso,
         },
@@ -99,6 +100,16 @@ async fn sign_in_or_link(
         person.authenticated_at.filter(|at| *at > earliest).map(|at| at.min(now));
     let known = linked_identity::of_subject(provider.id, &provider.issuer, &person.subject);
     let known = known.one(identity.database.read()).await?;
+    if !pending.challenge_token.is_empty() {
+        let challenge_token = pending.challenge_token;
+        let holder = known.map(|link| link.user_id).unwrap_or_default();
+        return Ok(
+            match holder_proof::prove_by_identity(identity, &challenge_token, holder).await? {
+                true => SocialSignIn { challenge_token, ..Default::default() },
+                false => failed(SocialFailure::UnknownIdentity),
+            },
+        );
+    }
     if pending.session.is_none() && pending.link_token.is_empty() {
         let Some(link) = known else { return Ok(failed(SocialFailure::UnknownIdentity)) };
         let needs_factor = has_max_age && authenticated_at.is_none();

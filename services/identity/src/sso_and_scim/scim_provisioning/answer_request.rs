@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{directory_conflict, scim_request, scim_token},
+    entity::{scim_request, scim_token},
     error::Error,
     foundation::{rate_limits::SCIM_REQUESTS, security_log::Addresses},
 };
@@ -73,27 +73,12 @@ async fn answer_with_token(
     } else if request.is_body_too_large {
         Reply::refused(scim::Error::new(413, "The body is too large."))
     } else {
-        match run(identity, directory, request).await {
-            Ok(reply) => reply,
-            Err(refusal) => {
-                list_conflict(identity, refusal).await.unwrap_or_else(Refusal::from).into()
-            }
-        }
+        run(identity, directory, request).await.unwrap_or_else(Reply::from)
     };
     if let Err(error) = log(identity, token, request, &reply).await {
         tracing::warn!(%error, %directory, "a SCIM request is missing from its directory's log");
     }
     reply
-}
-
-/// Stores the conflict of a refusal, whose own transaction has been rolled back.
-async fn list_conflict(identity: &Identity, mut refusal: Refusal) -> Result<Refusal, DbErr> {
-    if let Some(conflict) = refusal.listed.take() {
-        let tx = identity.database.begin().await?;
-        directory_conflict::store(&tx, *conflict).await?;
-        tx.commit().await?;
-    }
-    Ok(refusal)
 }
 
 async fn run(
@@ -105,7 +90,7 @@ async fn run(
     let base_url = base_url(identity);
     let scim::Request { mut operation, projection } =
         scim::parse(&base_url, method, path, query, body)?;
-    moved_records::follow(identity.database.read(), &mut operation).await?;
+    moved_records::follow(identity.database.read(), directory, &mut operation).await?;
     let call = &Call { identity, directory, base_url, projection };
     match operation {
         Operation::Discovery(body) => Ok(Reply::ok(body)),

@@ -1,129 +1,215 @@
-//! A deactivation or deletion suspends the leaver's account, which ends its sessions in the same transaction.
+//! A deactivation always reaches somebody: the user's own account, and once those at the user's addresses.
+//!
+//! A suspension ends the account's sessions in the same transaction.
 
-use api::identity::v1::{DirectoryConflictKind, UserChange};
-use db::Transaction;
+use std::{collections::BTreeSet, time::Duration};
+
+use api::identity::v1::DirectoryConflictKind as Kind;
+use db::DbErr;
 use kernel::Uuid;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 
 use super::{
-    Call,
-    account_updates::Update,
-    outcome::{Refusal, Reply},
+    outcome::Refusal,
+    user_writes::{Update, Write, Written},
 };
 use crate::{
-    accounts::users::suspension::add_cause,
+    Identity,
+    accounts::users::{removal::unused_accounts, suspension::add_cause},
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
     entity::{
-        directory_binding, directory_conflict, domain_claim,
+        directory_binding, directory_conflict, directory_domain, domain_claim,
         scim_user::addresses_at,
-        user::{self, Cause, Status},
+        user::{self, Cause, Column},
     },
-    error::Error,
-    foundation::{candidates::Candidates, email_addresses::free_address, events::Actor},
+    foundation::{
+        bindings::{Candidate, find_identified},
+        links::revocation,
+    },
 };
 
+/// Internal: time for which the answer to a deactivation waits to learn whether an unused account has direct rights.
+const RIGHTS_TIMEOUT: Duration = Duration::from_secs(2);
+
 impl Update<'_> {
-    /// Suspends the account of an inactive record. Returns the sessions that have ended.
-    pub(super) async fn deactivate(&self, account: &mut user::Model) -> Result<Vec<Uuid>, Refusal> {
-        let Call { identity, directory, .. } = *self.call;
-        if !account.has_cause(Cause::Directory) || self.before.is_none() {
-            let before = account.clone();
-            directory_binding::note_leaver(account, Some(self.row))?;
-            user::save(self.tx, &before, account).await?;
+    /// Suspends the account to which the inactive user was last bound.
+    pub(super) async fn deactivate(
+        &self,
+        account: &mut user::Model,
+        written: &mut Written,
+    ) -> Result<(), Refusal> {
+        let directory = self.directory.id;
+        if directory_domain::holder(self.tx, account).await?.is_some_and(|it| it != directory) {
+            return self.release(account, written).await;
         }
-        // Invitations at the leaver's further addresses were meant for them. They pass to the account, and end with it.
-        let until_now = self.before.into_iter().filter(|before| before.active);
-        let addresses =
-            Vec::from_iter(until_now.flat_map(|before| addresses_at(before, self.domains)));
-        for email in addresses.iter().filter(|email| Some(*email) != addresses.first()) {
-            match free_address(identity, self.tx, email, account.id).await {
-                Err(Error::EmailTaken) => {}
-                freed => freed?,
-            }
+        // Staff have separated an account outside the domains, perhaps to resume it.
+        let is_repeated = self.before.is_some_and(|before| !before.active);
+        if is_repeated && !account.is_at(self.domains) && account.provisioned_by != Some(directory)
+        {
+            return Ok(());
         }
-        let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
-        if self.deletes {
+        let is_created = account.status == user::Status::Invited;
+        let was_unused = !account.is_in_use();
+        let was_deactivated = account.has_cause(Cause::Directory);
+        if domain_claim::may_act(self.tx, directory, account).await? {
+            self.adopt(account).await?;
+        }
+        if was_unused {
+            self.follow_name(account, true).await?;
+        }
+        if !was_deactivated || self.before.is_none() {
+            written.detail = "The account was deactivated.";
+            let stable_id = written.row.bound_external_id.as_deref();
+            written.ended = self.suspend_leaver(account, stable_id).await?;
+        }
+        if is_created {
+            let vacant = user::Model { vacated_at: account.suspended_at, ..account.clone() };
+            user::save(self.tx, account, &vacant).await?;
+        } else if was_unused && !was_deactivated {
+            written.unused_leaver = Some(account.clone());
+        }
+        if let Write::Close(_) = self.write {
+            written.detail = "The account is deactivated, and has no password.";
             self.close(account).await?;
         }
-        Ok(ended)
+        Ok(())
+    }
+
+    /// Suspends the account of a user who had this identifier. Returns the sessions that have ended.
+    pub(super) async fn suspend_leaver(
+        &self,
+        account: &mut user::Model,
+        stable_id: Option<&str>,
+    ) -> Result<Vec<Uuid>, Refusal> {
+        let before = account.clone();
+        directory_binding::note_leaver(account, stable_id);
+        directory_binding::end_address_subject(account, self.directory.id);
+        user::save(self.tx, &before, account).await?;
+        directory_conflict::settle_leaver(self.tx, account.id).await?;
+        Ok(add_cause(self.call.identity, self.tx, account, self.actor()).await?)
     }
 
     /// Ends a leaver's own ways into their account.
     pub(super) async fn close(&self, account: &mut user::Model) -> Result<(), Refusal> {
-        let by = Some(Actor::Directory(self.call.directory));
-        remove_links(self.call.identity, self.tx, account, by).await?;
+        remove_links(self.call.identity, self.tx, account, Some(self.actor())).await?;
         if account.has_own_way_in() || !account.recovery_email.is_empty() {
             account.remove_password(random_hash()?, self.call.identity.clock.now());
-            self.save(account, UserChange::Updated, "has_password").await?;
+            self.save(account, &["has_password"]).await?;
         }
         Ok(())
     }
-}
 
-/// Refuses a new user. An inactive one still reports a leaver, so the accounts that may be theirs are suspended.
-pub(super) async fn refuse(
-    call: &Call<'_>,
-    tx: Transaction,
-    candidates: &Candidates,
-    mut refusal: Refusal,
-) -> Result<Reply, Refusal> {
-    let leavers = Vec::from_iter(candidates.possible_leavers(&[]));
-    if !candidates.claimant.is_active
-        && let Some(ended) = suspend_all(call, &tx, &leavers).await?
-    {
-        tx.commit().await?;
-        call.identity.mark_ended(&ended).await;
-        refusal.error.detail = if refusal.listed.is_some() {
-            "An account that may belong to this inactive user is now suspended, and only an administrator \
-            can resume it. The conflict is listed on the directory's page in Usher."
-        } else {
-            "This inactive user has no address at the domains. The account with their externalId is \
-            now suspended, and only an administrator can resume it."
-        };
-    }
-    Err(refusal)
-}
-
-/// Returns the second accounts in those of these conflicts that are open.
-pub(super) async fn listed_twins(
-    tx: &Transaction,
-    conflicts: &[directory_conflict::Model],
-) -> Result<Vec<Uuid>, Refusal> {
-    let mut twins = Vec::new();
-    for conflict in
-        conflicts.iter().filter(|conflict| conflict.kind() == DirectoryConflictKind::Twins)
-    {
-        if let Some(account) = user::lock(tx, conflict.account_id).await?
-            && account.provisioned_by != Some(conflict.directory_id)
-            && conflict.is_open(tx, &account).await?
-        {
-            twins.push(account.id);
+    /// Ends the provisioning of an account whose domain another directory has, and with it the roles that groups gave.
+    ///
+    /// The person has either gone with the domain, or left. Only the domain's new directory knows which, so from now on
+    /// they get in only through that.
+    async fn release(
+        &self,
+        account: &mut user::Model,
+        written: &mut Written,
+    ) -> Result<(), Refusal> {
+        written.detail = "The account has left the directory's domains, so it is not suspended. \
+            Its group roles end, and it signs in only with SSO.";
+        // A leaver stays this directory's. Otherwise only an administrator could lift the deactivation, and not the
+        // directory that has the domain now.
+        if !account.is_active_at(self.directory.id) {
+            return Ok(());
         }
+        if account.has_own_way_in() {
+            self.close(account).await?;
+            let identity = self.call.identity;
+            revocation::end_all(self.tx, account.id, identity.clock.now()).await?;
+            written.ended = identity.end_sessions(self.tx, account.id, None).await?;
+        }
+        directory_binding::release(account);
+        self.save(account, &["provisioned_by_id"]).await
     }
-    Ok(twins)
-}
 
-/// Suspends accounts that may be a leaver's. Returns the sessions that have ended, or `None`
-/// if it suspends nobody.
-///
-/// Nobody provisions them, so an administrator can resume them.
-pub(super) async fn suspend_all(
-    call: &Call<'_>,
-    tx: &Transaction,
-    accounts: &[Uuid],
-) -> Result<Option<Vec<Uuid>>, Refusal> {
-    let mut ended: Option<Vec<Uuid>> = None;
-    for id in accounts {
-        if let Some(mut user) = user::lock(tx, *id).await?
-            && user.status == Status::Active
-            && !user.is_platform_owner
-            && domain_claim::may_act(tx, call.directory, &user).await?
-        {
-            ended.get_or_insert_default().extend(
-                add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,
+    /// Stops the other accounts that may be the leaver's, unless an active user is bound to them. `own` holds the user,
+    /// who may have waited for another address than their present ones.
+    ///
+    /// An account in use is suspended, with a conflict. An unused one is held. Returns the sessions that have ended.
+    pub(super) async fn reach_addresses(
+        &self,
+        own: Uuid,
+        awaited: Option<String>,
+    ) -> Result<Vec<Uuid>, Refusal> {
+        let directory = self.directory.id;
+        let sent = self.after.external_id.as_deref().unwrap_or_default();
+        let identified = find_identified(self.tx, directory, sent).await?;
+        let mut ids = BTreeSet::from_iter(identified.iter().map(|it| it.account.id));
+        let holders = db::by_keys::<user::Entity, _>(
+            self.tx,
+            &[Column::Email],
+            self.addresses().into_iter().chain(awaited),
+        );
+        ids.extend(holders.all(&**self.tx).await?.iter().map(|account| account.id));
+        ids.remove(&own);
+
+        let mut ended = Vec::new();
+        for id in ids {
+            let locked = Candidate::lock(self.tx, directory, user::Entity::find_by_id(id)).await?;
+            let Some(Candidate { mut account, .. }) = locked.filter(|it| !it.is_stand_in()) else {
+                continue;
+            };
+            // An account that this directory provisions has an active user, or is deactivated already.
+            if account.is_platform_owner
+                || account.provisioned_by == Some(directory)
+                || !domain_claim::may_act(self.tx, directory, &account).await?
+            {
+                continue;
+            }
+            if !account.is_in_use() {
+                user::save(self.tx, &account, &user::Model { is_held: true, ..account.clone() })
+                    .await?;
+                continue;
+            }
+            ended.extend(self.suspend_leaver(&mut account, None).await?);
+            let clock = &self.call.identity.clock;
+            let claimant = self.claimant();
+            let conflict = directory_conflict::Model::of_leaver(
+                clock,
+                Kind::Deactivation,
+                &claimant,
+                &account,
             );
+            directory_conflict::store(self.tx, conflict).await?;
         }
+        Ok(ended)
     }
-    Ok(ended)
+
+    /// Frees the unused accounts that are held at the addresses of a user who becomes active.
+    pub(super) async fn free_held(&self) -> Result<(), Refusal> {
+        if self.before.is_some_and(|before| !before.active) {
+            user::Entity::update_many()
+                .col_expr(Column::IsHeld, Expr::value(false))
+                .filter(Column::Email.is_in(self.addresses()))
+                .exec(&**self.tx)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the user's addresses at the domains, before and after this write. A provider may rename a leaver.
+    fn addresses(&self) -> Vec<String> {
+        let records = self.before.into_iter().chain([self.after]).cloned();
+        let records = Vec::from_iter(records.map(scim::User::with_original_name));
+        records.iter().flat_map(|it| addresses_at(it, self.domains)).map(String::from).collect()
+    }
+}
+
+/// Lets an account that was unused until its deactivation stay unused, if it has no direct rights. Returns true then.
+///
+/// Without an answer from the organisation service, the account counts as in use.
+pub(super) async fn vacate(identity: &Identity, leaver: &user::Model) -> Result<bool, DbErr> {
+    let asked = unused_accounts::lacks_direct_rights(identity, leaver.id);
+    if !matches!(tokio::time::timeout(RIGHTS_TIMEOUT, asked).await, Ok(Ok(true))) {
+        return Ok(false);
+    }
+    let update = user::Entity::update_many()
+        .col_expr(Column::VacatedAt, Expr::value(leaver.suspended_at))
+        .filter(Column::Id.eq(leaver.id));
+    update.exec(identity.database.write()).await.map(|_| true)
 }

@@ -2,8 +2,8 @@ use api::identity::v1::{GetScimStatusRequest, GetScimStatusResponse, ScimRequest
 use db::DbErr;
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _, QueryOrder as _,
-    QuerySelect as _,
+    ColumnTrait as _, EntityTrait as _, ExprTrait as _, PaginatorTrait as _, QueryFilter as _,
+    QueryOrder as _, QuerySelect as _, QueryTrait as _, sea_query::Expr,
 };
 use service::Caller;
 
@@ -13,7 +13,8 @@ use crate::{
     entity::{
         directory,
         scim_request::{self, MAX_LOGGED_SCIM_REQUESTS},
-        scim_token, scim_user, user,
+        scim_token, scim_user,
+        user::{self, Cause},
     },
     error::Error,
     foundation::permissions::require_owner,
@@ -31,7 +32,7 @@ pub(crate) async fn get_status(
     require_owner(identity, caller).await?;
 
     let database = identity.database.read();
-    let directory = directory::by_id(id).one(database).await?.ok_or(Error::DirectoryNotFound)?;
+    directory::by_id(id).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let tokens = scim_token::Entity::find().filter(scim_token::Column::DirectoryId.eq(id));
     let mut tokens = tokens.all(database).await?;
     tokens.retain(|it| it.is_valid(identity.clock.now()));
@@ -49,7 +50,7 @@ pub(crate) async fn get_status(
         .filter(user::Column::ProvisionedBy.eq(id));
     let named = named.all(database).await?;
     Ok(GetScimStatusResponse {
-        identifier_relation: directory.identifier_relation,
+        waiting_users: count_waiting(database, id).await?,
         url: base_url(identity),
         tokens: tokens.into_iter().map(describe_token).collect(),
         active_users: count_users(database, id, true).await?,
@@ -65,6 +66,20 @@ async fn count_users(
 ) -> Result<i32, DbErr> {
     let users = scim_user::of(directory).filter(scim_user::Column::IsActive.eq(is_active));
     Ok(i32::try_from(users.count(connection).await?).unwrap_or(i32::MAX))
+}
+
+/// Counts the active users that wait for an address, or whose account they do not provision.
+async fn count_waiting(connection: &db::Connection, directory: Uuid) -> Result<i32, DbErr> {
+    let bound = user::Entity::find()
+        .select_only()
+        .column(user::Column::Id)
+        .filter(user::Column::ProvisionedBy.eq(directory))
+        .filter(Expr::col(user::Column::SuspensionCauses).bit_and(Cause::Directory as i32).eq(0));
+    let is_unbound = scim_user::Column::UserId.not_in_subquery(bound.into_query());
+    let waiting = scim_user::of(directory)
+        .filter(scim_user::Column::IsActive.eq(true))
+        .filter(scim_user::Column::WaitsFor.is_not_null().or(is_unbound));
+    db::count(connection, waiting).await
 }
 
 fn describe_token(token: scim_token::Model) -> ScimToken {

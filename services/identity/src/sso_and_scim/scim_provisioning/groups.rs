@@ -141,39 +141,6 @@ pub(crate) async fn leave_groups(
     removed.map(drop).map_err(|status| Error::Peer(Box::new(status)))
 }
 
-/// Adds the user `to` to all groups of a directory that have the user `from`.
-pub(crate) async fn copy_groups(
-    identity: &Identity,
-    directory: Uuid,
-    from: Uuid,
-    to: Uuid,
-) -> Result<(), Error> {
-    let failure = |status| Error::Peer(Box::new(status));
-    let mut client = client(identity)?;
-    let mut page = FindGroupsRequest {
-        directory_id: directory.to_string(),
-        member_id: Some(from.to_string()),
-        limit: 200,
-        ..Default::default()
-    };
-    loop {
-        let found = client.find_groups(page.clone()).await.map_err(failure)?.into_inner();
-        for group in found.groups {
-            let request = ChangeGroupRequest {
-                directory_id: directory.to_string(),
-                id: group.id,
-                added_ids: vec![to.to_string()],
-                ..Default::default()
-            };
-            client.change_group(request).await.map_err(failure)?;
-        }
-        page.offset += page.limit;
-        if page.offset >= found.total {
-            return Ok(());
-        }
-    }
-}
-
 /// The users of the directory among the members that a request names.
 #[derive(Default)]
 struct Members {

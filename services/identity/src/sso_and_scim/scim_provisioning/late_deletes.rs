@@ -1,5 +1,6 @@
 //! Entra ID sends a deletion weeks late, when a new user may have got the account.
 
+use api::identity::v1::DirectoryConflictKind as Kind;
 use db::Transaction;
 use kernel::{Duration, Uuid};
 use sea_orm::{
@@ -7,9 +8,9 @@ use sea_orm::{
     QueryFilter as _,
 };
 
-use super::{Call, outcome::Refusal, people::lock_directory};
+use super::{Call, outcome::Refusal, user_writes::lock_directory};
 use crate::entity::{
-    directory_conflict,
+    directory_conflict::{self, Claimant},
     scim_user::{Column, Entity, Model},
     user,
 };
@@ -30,11 +31,12 @@ pub(super) async fn defer_late_delete(
         .filter(Column::ReplacesSoftDeleted.eq(true))
         .filter(Column::IsActive.eq(true))
         .filter(Column::CreatedAt.gt(clock.now() - LATE_DELETE_TIMEOUT));
-    lock_directory(tx, call.directory).await?;
+    let (_, domains) = lock_directory(tx, call.directory).await?;
     let account = user::lock(tx, id).await?;
     let Some((account, row)) = account.zip(expected.one(&**tx).await?) else { return Ok(false) };
-    let record = row.parse_record()?;
-    let conflict = directory_conflict::Model::late_delete(clock, call.directory, &account, &record);
+    let claimant = Claimant::of_record(call.directory, &domains, &row.parse_record()?);
+    let conflict =
+        directory_conflict::Model::of_leaver(clock, Kind::LateDelete, &claimant, &account);
     directory_conflict::store(tx, conflict).await?;
     let row = Model { replaces_soft_deleted: false, ..row };
     row.into_active_model().reset_all().update(&**tx).await?;

@@ -1,4 +1,4 @@
-//! A user's SCIM `id` is that of their account, and changes when *Same person* moves their record to another one.
+//! A user's SCIM `id` is that of their account, and changes when their record moves to another one.
 //!
 //! The provider keeps sending the earlier `id`. If that got 404, the person's deactivation would be lost.
 
@@ -9,11 +9,15 @@ use kernel::Uuid;
 use scim::{GroupFilter, Operation, UserFilter};
 
 use super::groups::PART;
-use crate::entity::former_user::{Column, Entity};
+use crate::entity::{
+    former_user::{Column, Entity},
+    scim_user,
+};
 
-/// Replaces each user's earlier `id` in a request with the present one.
+/// Replaces each user's `id` in a request with that of their present account.
 pub(super) async fn follow(
     connection: &Connection,
+    directory: Uuid,
     operation: &mut Operation,
 ) -> Result<(), DbErr> {
     match operation {
@@ -23,14 +27,16 @@ pub(super) async fn follow(
         | Operation::ListUsers(UserFilter { id: Some(id), .. }, _)
         | Operation::ListGroups(GroupFilter { member: Some(id), .. }, _) => {
             let mut ids = BTreeSet::from([*id]);
-            follow_all(connection, &mut ids).await?;
+            follow_all(connection, directory, &mut ids).await?;
             *id = ids.pop_first().unwrap_or(*id);
         }
         Operation::CreateGroup(change)
         | Operation::ReplaceGroup(_, change)
         | Operation::PatchGroup(_, change) => {
-            follow_all(connection, &mut change.added).await?;
-            follow_all(connection, &mut change.removed).await?;
+            follow_all(connection, directory, &mut change.added).await?;
+            let removed_accounts = follow_all(connection, directory, &mut change.removed).await?;
+            // The organisation service may not have moved their groups yet.
+            change.removed.extend(removed_accounts);
             // A provider that compares lists removes the `id` that it does not know, and adds its own.
             change.removed.retain(|id| !change.added.contains(id));
         }
@@ -39,15 +45,26 @@ pub(super) async fn follow(
     Ok(())
 }
 
-async fn follow_all(connection: &Connection, ids: &mut BTreeSet<Uuid>) -> Result<(), DbErr> {
-    for part in Vec::from_iter(ids.clone()).chunks(PART) {
+/// Returns those of the identifiers whose accounts were replaced.
+async fn follow_all(
+    connection: &Connection,
+    directory: Uuid,
+    ids: &mut BTreeSet<Uuid>,
+) -> Result<Vec<Uuid>, DbErr> {
+    let mut replaced = Vec::new();
+    for part in Vec::from_iter(std::mem::take(ids)).chunks(PART) {
         let removed = db::by_keys::<Entity, _>(connection, &[Column::Id], part.to_vec());
-        for former in removed.all(connection).await? {
-            if let Some(present) = former.replaced_by {
-                ids.remove(&former.id);
-                ids.insert(present);
-            }
+        let removed = removed.all(connection).await?;
+        let keys = part.iter().copied().chain(removed.iter().filter_map(|it| it.replaced_by));
+        let moved = scim_user::with_scim_ids(connection, directory, &Vec::from_iter(keys));
+        let moved = moved.all(connection).await?;
+        let account_of = |id| moved.iter().find(|user| user.id() == id).map(|user| user.user_id);
+        for &id in part {
+            let successor = removed.iter().find(|it| it.id == id).and_then(|it| it.replaced_by);
+            replaced.extend(successor.map(|_| id));
+            let present = successor.unwrap_or(id);
+            ids.insert(account_of(id).or(account_of(present)).unwrap_or(present));
         }
     }
-    Ok(())
+    Ok(replaced)
 }

@@ -5,10 +5,13 @@ use kernel::Uuid;
 use serde_json::Value;
 use tonic::{Code, Status};
 
-use crate::{entity::directory_conflict, error::Error};
+use crate::error::Error;
 
 pub(super) const UNAUTHENTICATED: scim::Error =
     scim::Error::new(401, "The bearer token is missing or not valid.");
+
+/// The `Retry-After` of a 503.
+const RETRY_AFTER_SECONDS: i32 = 60;
 
 /// The response to a SCIM request.
 #[derive(Default)]
@@ -40,7 +43,9 @@ impl Reply {
     }
 
     pub(super) fn refused(error: scim::Error) -> Self {
-        Self { status: error.status, detail: error.detail, ..Self::ok(error.body()) }
+        let retry_after_seconds = if error.status == 503 { RETRY_AFTER_SECONDS } else { 0 };
+        let reply = Self::ok(error.body());
+        Self { status: error.status, detail: error.detail, retry_after_seconds, ..reply }
     }
 
     pub(super) fn with_detail(self, detail: &'static str) -> Self {
@@ -59,10 +64,6 @@ pub(super) struct Refusal {
     pub error: scim::Error,
     /// The existing account or group that is the reason. It may be outside the directory, so the client is not told.
     pub conflict: Option<Uuid>,
-    /// The conflict to list on the directory's page.
-    pub listed: Option<Box<directory_conflict::Model>>,
-    /// True if the user must be deactivated, because an earlier request may have reactivated a leaver for a successor.
-    pub deactivates: bool,
     /// The name of the user or group that was not created.
     pub name: String,
 }
@@ -79,7 +80,7 @@ impl Refusal {
 
 impl From<scim::Error> for Refusal {
     fn from(error: scim::Error) -> Self {
-        Self { error, conflict: None, listed: None, deactivates: false, name: String::new() }
+        Self { error, conflict: None, name: String::new() }
     }
 }
 

@@ -10,8 +10,8 @@ use crate::{
         scim_token::{Column, Entity, REVOKED},
     },
     error::Error,
+    foundation::directory_changes,
     foundation::permissions::require_owner,
-    sso_and_scim::directories,
 };
 
 /// Revokes all SCIM tokens of a directory. Its users and groups stay. Only the platform owner may do this.
@@ -39,7 +39,7 @@ pub(crate) async fn revoke_tokens(
         .exec(&*tx)
         .await?;
     if revoked.rows_affected > 0 {
-        directories::save_change(identity, &tx, caller, row, "scim_tokens_revoked").await?;
+        directory_changes::save_change(identity, &tx, caller, row, "scim_tokens_revoked").await?;
         tx.commit().await?;
     }
     Ok(RevokeScimTokensResponse {})

@@ -15,8 +15,8 @@ use crate::{
         scim_token::{self, Column, Entity, REVOKED},
     },
     error::Error,
+    foundation::directory_changes,
     foundation::permissions::require_owner,
-    sso_and_scim::directories,
 };
 
 /// Time for which a replaced SCIM token can stay valid.
@@ -81,7 +81,7 @@ pub(crate) async fn rotate_token(
         last_used_at: None,
     };
     Entity::insert(token.into_active_model()).exec_without_returning(&*tx).await?;
-    directories::save_change(identity, &tx, caller, row, "scim_token").await?;
+    directory_changes::save_change(identity, &tx, caller, row, "scim_token").await?;
     tx.commit().await?;
     Ok(RotateScimTokenResponse { secret, url: base_url(identity) })
 }

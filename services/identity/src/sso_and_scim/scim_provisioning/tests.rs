@@ -1,3 +1,5 @@
+use std::collections::HashMap;
+
 use api::identity::v1::*;
 use kernel::Uuid;
 use prost::Message as _;
@@ -11,36 +13,52 @@ use testkit::{Issuer, TestInfra};
 
 use crate::{
     entity::{scim_user, user},
-    testing::{Caller, TestService, reason},
+    testing::{Caller, STAFF, TestService, reason},
 };
 
 mod accounts;
 mod clean_up;
 mod conflicts;
+mod deactivation;
 mod domains;
-mod doubtful_addresses;
 mod groups;
 mod identifiers;
-mod inactive_invitees;
 mod last_release;
 mod name_parts;
-mod open_conflicts;
-mod passwordless;
 mod replay;
+mod reused_addresses;
 mod sign_in;
-mod subjects;
+mod steps;
 mod tokens;
+mod vouching;
+mod waiting;
 
-/// An address at the directory's domain that has no account.
+/// The address of the account that has a password.
+const ADA: &str = STAFF.0;
+// These addresses at the directory's domain have no account.
 const BOB: &str = "bob@staff.example";
+const NEW: &str = "byron@staff.example";
+const RAY: &str = "ray@staff.example";
 
-/// A directory for `staff.example` with a SCIM token. The account of `STAFF` has a password, and is not provisioned.
+// Stable identifiers.
+const ANN: &str = "00ub0oNGTSWTBKOLGLNR";
+const ALAN: &str = "00u1f96ECLNVOKVMUSEA";
+const UUID: &str = "0a21f0f2-8d2a-4f8e-bf98-7363c4aed4ef";
+
+// The outcomes of `Scene::sso` that give no session.
+const PROOF: &str = "the holder's proof";
+const REUSED: &str = "AddressReused";
+const UNUSABLE: &str = "AccountUnusable";
+
+/// A directory for `staff.example` with a SCIM token.
 struct Scene {
     fixture: TestService,
     issuer: Issuer,
     directory: Directory,
     owner: Caller,
     token: String,
+    /// The account at `ADA`. No directory has bound it.
+    ada: String,
 }
 
 impl Scene {
@@ -51,7 +69,8 @@ impl Scene {
     async fn on(fixture: TestService) -> Self {
         let (issuer, directory) = fixture.with_directory(false).await;
         let owner = fixture.owner().await;
-        let mut scene = Self { fixture, issuer, directory, owner, token: String::new() };
+        let ada = fixture.id_of(ADA).await;
+        let mut scene = Self { fixture, issuer, directory, owner, token: String::new(), ada };
         scene.token = scene.rotate(&scene.directory.id, None).await;
         scene
     }
@@ -64,33 +83,36 @@ impl Scene {
 
     /// Creates another directory for a domain, and returns its token.
     async fn other_directory(&self, domain: &str) -> String {
-        self.directory_at(format!("{}/other", self.issuer.url), domain).await
+        let directory = self.directory_at(format!("{}/other", self.issuer.url), domain).await;
+        self.rotate(&directory.id, None).await
     }
 
-    /// Creates a directory for an issuer and a domain, and returns its token.
-    async fn directory_at(&self, issuer: String, domain: &str) -> String {
+    async fn directory_at(&self, issuer: String, domain: &str) -> Directory {
         let directory = Some(Directory {
             issuer,
             client_secret: Issuer::CLIENT_SECRET.to_owned(),
             domains: vec![domain.to_owned()],
+            requires_equal_ids: None,
             ..self.directory.clone()
         });
         let request = CreateDirectoryRequest { directory, ..Default::default() };
         let created = self.owner.directories().create_directory(request).await.unwrap();
-        self.rotate(&created.into_inner().directory.unwrap().id, None).await
+        created.into_inner().directory.unwrap()
+    }
+
+    async fn update_directory(&self, field: &str, directory: Directory) -> Directory {
+        let request = UpdateDirectoryRequest {
+            directory: Some(Directory { id: self.directory.id.clone(), ..directory }),
+            update_mask: Some(FieldMask { paths: vec![field.to_owned()] }),
+            ..Default::default()
+        };
+        let updated = self.owner.directories().update_directory(request).await.unwrap();
+        updated.into_inner().directory.unwrap()
     }
 
     async fn set_domains(&self, domains: &[&str]) {
-        let request = UpdateDirectoryRequest {
-            directory: Some(Directory {
-                id: self.directory.id.clone(),
-                domains: domains.iter().map(|it| (*it).to_owned()).collect(),
-                ..Default::default()
-            }),
-            update_mask: Some(FieldMask { paths: vec!["domains".to_owned()] }),
-            ..Default::default()
-        };
-        self.owner.directories().update_directory(request).await.unwrap();
+        let domains = domains.iter().map(|domain| (*domain).to_owned()).collect();
+        self.update_directory("domains", Directory { domains, ..Default::default() }).await;
     }
 
     async fn delete_directory(&self, id: &str) {
@@ -98,10 +120,10 @@ impl Scene {
         self.owner.directories().delete_directory(request).await.unwrap();
     }
 
-    /// Has the help desk send a password reset link, and returns the outcome.
+    /// Has staff send a password reset link, and returns the outcome.
     async fn send_reset_link(&self, id: &str) -> String {
         let request = SendPasswordResetRequest { id: id.to_owned(), ..Default::default() };
-        reason(self.fixture.helpdesk().users().send_password_reset(request).await)
+        reason(self.fixture.manager().users().send_password_reset(request).await)
     }
 
     /// Changes the tables as another release would.
@@ -170,6 +192,10 @@ impl Scene {
 
     async fn get(&self, target: &str) -> (i32, Value) {
         self.send(&format!("GET {target}"), Value::Null).await
+    }
+
+    async fn post(&self, body: Value) -> i32 {
+        self.send("POST /Users", body).await.0
     }
 
     /// Creates a user, and returns their identifier.
@@ -248,6 +274,19 @@ fn request(token: &str, line: &str, body: &Value) -> AnswerScimRequestRequest {
 /// Returns a user who has only a `userName`.
 fn named(user_name: &str) -> Value {
     json!({"userName": user_name})
+}
+
+fn identified(user_name: &str, external_id: &str) -> Value {
+    json!({"userName": user_name, "externalId": external_id})
+}
+
+fn inactive(user_name: &str) -> Value {
+    json!({"userName": user_name, "active": false})
+}
+
+/// Returns the claims of a token that vouches for an address.
+fn verified(subject: &str, email: &str) -> Value {
+    json!({"sub": subject, "email": email, "email_verified": true})
 }
 
 /// Returns a PATCH that replaces these attributes.

@@ -16,7 +16,7 @@ use crate::{
     Organisations,
     directory_groups::groups::{cleanup, reconciler},
     entity::{
-        invitation, person,
+        directory, invitation, person,
         repair::{self, Kind},
     },
     foundation::{
@@ -163,7 +163,7 @@ pub(crate) async fn follow(
         }
         if let Some(has_differed) = Box::pin(read.store(service)).await? {
             if read.is_removed() {
-                cleanup::after_account(service, id).await?;
+                cleanup::after_account(service, id, read.successor()).await?;
             }
             return if read.is_unconfirmed { Err(conflict_error()) } else { Ok(has_differed) };
         }
@@ -260,8 +260,15 @@ impl<'a> AccountRead<'a> {
             let is_erased = user.erased || reported == Some(AuditAction::UsersErase);
             removed::end_user(&mut change, id, is_erased || self.was_enrolled()).await?;
         } else {
+            // The event may be lost, or come from 0.6.0. So the copy's own address counts, too.
+            let domain = before.email.rsplit('@').next().unwrap_or_default();
             let is_corrected = before.is_email_unverified && before.email != after.email;
-            if !self.is_conflict && event.map_or(is_corrected, |it| it.was_address_foreign) {
+            let has_left = before.email != after.email
+                && !before.is_email_unverified
+                && !domain.is_empty()
+                && directory::has_domain(&change, domain).await?;
+            let was_foreign = has_left || event.map_or(is_corrected, |it| it.was_address_foreign);
+            if !self.is_conflict && was_foreign {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;
             }
             if effect == AccountEffect::None && self.needs_webhook(&change, &revision).await? {

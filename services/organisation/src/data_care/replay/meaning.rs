@@ -120,6 +120,8 @@ pub(super) fn effects(
         DirectoriesDelete => {
             vec![(Loss::DirectoryDeletion(id), Make), (task(Task::NewDirectory), Undo)]
         }
+        // After a restore, the domain is a work domain again, which opens nothing.
+        DirectoriesUpdate if has_field(&["released_domain"]) => Vec::new(),
         DirectoriesUpdate if has_field(&["scim_tokens_revoked"]) => make(Loss::ScimTokens(id)),
         DirectoriesUpdate if has_field(&["scim_token"]) => {
             make(task(Task::Secret("SCIM token of directory")))

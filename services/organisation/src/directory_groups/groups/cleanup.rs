@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kernel::AuditAction;
 use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
-use super::members;
+use super::{members, reconciler};
 use crate::{
     Organisations,
     entity::{
@@ -76,15 +76,29 @@ async fn release_people(change: &Change<'_>, directory: Uuid) -> Result<usize, D
 }
 
 /// Removes an account that is gone from its groups, and forgets its lapsed memberships.
-pub(crate) async fn after_account(service: &Organisations, user: Uuid) -> Result<(), DbErr> {
+///
+/// The groups pass to its `successor`, to which its SCIM user is now bound.
+pub(crate) async fn after_account(
+    service: &Organisations,
+    user: Uuid,
+    successor: Option<Uuid>,
+) -> Result<(), DbErr> {
     let own = group::Column::Id.in_subquery(group_member::groups_of(user));
     let groups = group::Entity::find().filter(own).all(service.database.read()).await?;
     let change = service.begin_as_usher(AuditAction::GroupsUpdate).await?;
-    for id in BTreeSet::from_iter(groups.iter().map(|it| it.directory_id)) {
+    let directories = BTreeSet::from_iter(groups.iter().map(|it| it.directory_id));
+    for &id in &directories {
         directory::lock(&change, id).await?;
-        members::remove_everywhere(&change, id, user).await?;
+        members::remove_everywhere(&change, id, user, successor).await?;
     }
     let lapsed = lapsed_membership::Column::SubjectId.eq(user);
     lapsed_membership::Entity::delete_many().filter(lapsed).exec(change.connection()).await?;
-    change.commit_as_usher().await
+    change.commit_as_usher().await?;
+    // The successor may be signing in to an application right now.
+    if let Some(successor) = successor {
+        for id in directories {
+            reconciler::run_now(service, id, &[successor]).await;
+        }
+    }
+    Ok(())
 }

@@ -130,20 +130,23 @@ pub(super) async fn is_mapped(connection: &db::Connection, group: Uuid) -> Resul
     Ok(mappings.one(connection).await?.is_some())
 }
 
-/// Removes a user from all groups of a directory, and queues them.
+/// Removes a user from all groups of a directory, and queues them. A `successor` takes their place in each.
 pub(super) async fn remove_everywhere(
     change: &Change<'_>,
     directory: Uuid,
     user: Uuid,
+    successor: Option<Uuid>,
 ) -> Result<(), DbErr> {
     let own =
         group::of(directory).filter(group::Column::Id.in_subquery(group_member::groups_of(user)));
+    let (added, removed) = (BTreeSet::from_iter(successor), BTreeSet::from([user]));
     for found in own.all(change.connection()).await? {
-        let member_count = found.member_count - 1;
+        let difference = Difference::find(change, found.id, &added, Some(&removed)).await?;
+        let member_count = found.member_count + difference.added.len() as i32 - 1;
         let changed = group::Model { member_count, updated_at: change.now, ..found };
         let row = changed.clone().into_active_model().reset_all();
         group::Entity::update(row).exec(change.connection()).await?;
-        Difference { added: Vec::new(), removed: vec![user] }.write(change, &changed).await?;
+        difference.write(change, &changed).await?;
     }
     Ok(())
 }

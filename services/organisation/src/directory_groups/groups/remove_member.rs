@@ -20,6 +20,6 @@ pub(crate) async fn remove_member(
 
     let mut change = begin(service, call, directory).await?;
     change.act_as(directory, AuditAction::GroupsUpdate);
-    members::remove_everywhere(&change, directory, user).await?;
+    members::remove_everywhere(&change, directory, user, None).await?;
     change.commit(RemoveFromGroupsResponse {}).await
 }

@@ -77,8 +77,6 @@ pub(crate) struct Model {
     pub inviter_id: Uuid,
     pub inviter_kind: InviterKind,
     pub invitee_id: Uuid,
-    /// True if SCIM had given up the invitee's address. Then only the link shows that they still read that mailbox.
-    pub needs_link: bool,
     /// The number of the current link, from 1. Links with a lower number no longer work.
     pub issue: i32,
     pub expires_at: DateTimeUtc,

@@ -13,7 +13,7 @@ use sea_orm::{
 };
 
 pub(crate) use self::strictest_for_person::{
-    Demands, is_sso_required_of, of_person, of_rows, select_demands, strictest_of,
+    Demands, of_person, of_rows, select_demands, strictest_of,
 };
 use crate::{
     domain::sign_in_policy::{INHERIT, Setting, Settings, SignInPolicy},

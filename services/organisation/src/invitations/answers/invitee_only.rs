@@ -1,6 +1,6 @@
 //! Only the invitee may accept or decline an invitation, and only as the reader of the invited mailbox.
 
-use kernel::Sealed;
+use kernel::{Sealed, first_id};
 
 use crate::{
     Organisations,
@@ -35,6 +35,8 @@ pub(super) fn is_link(service: &Organisations, link_token: &str, row: &invitatio
 
 /// Refuses an answer without the invitation's link, unless the invited mailbox is known to be the account's.
 ///
+/// A mailbox at a work domain can change hands. So an SSO sign-in must have verified it since the invitation was sent.
+///
 /// `account` is `None` if the invitation had this link, or did not wait for an answer, when the call began.
 pub(super) fn require_mailbox(
     service: &Organisations,
@@ -45,7 +47,11 @@ pub(super) fn require_mailbox(
     if is_link(service, link_token, found) {
         return Ok(());
     }
-    let account = account.filter(|account| account.email == found.email && !found.needs_link);
+    let account = account.filter(|account| account.email == found.email);
     let account = account.ok_or(Error::LinkRequired)?;
-    if account.is_email_in_doubt == Some(false) { Ok(()) } else { Err(Error::LinkRequired) }
+    // The identifier of the event that asked for the present link's email begins with its time.
+    let sent = found.mail_event_id.filter(|_| found.mail_event_issue == found.issue);
+    let is_verified = sent.zip(account.email_verified_at).is_some_and(|(id, at)| id < first_id(at));
+    let is_own = account.is_email_in_doubt == Some(false) || is_verified;
+    if is_own { Ok(()) } else { Err(Error::LinkRequired) }
 }

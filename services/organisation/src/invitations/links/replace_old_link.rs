@@ -1,6 +1,6 @@
 //! The next link of an invitation. An administrator, the help desk or the invitee can ask for it.
 
-use kernel::{AuditDetail, Time};
+use kernel::{AuditDetail, Time, Uuid};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use crate::{
@@ -14,7 +14,6 @@ use crate::{
     foundation::{audit::write::Record, change::Change, writers::Update},
     invitations::{
         answers::acceptance::{self, InviterRights},
-        invitee::Invitee,
         links::superseded::is_superseded,
     },
     outbound::mail_queue,
@@ -72,14 +71,14 @@ pub(crate) async fn begin<'a>(
     change: Change<'a>,
     found: &Model,
     inviter: Inviter,
-    invitee: Invitee,
+    invitee: Uuid,
 ) -> Result<(Change<'a>, Model), Error> {
     let id = found.id;
     let now = change.now;
     // An invitation that has expired is a new offer.
     let has_expired = found.state_at(now) == State::Expired;
-    if has_expired || invitee.id != found.invitee_id {
-        let copy = person::lock_against_erasure(&[invitee.id]).one(change.connection()).await?;
+    if has_expired || invitee != found.invitee_id {
+        let copy = person::lock_against_erasure(&[invitee]).one(change.connection()).await?;
         person::require_not_erasing(copy.and_then(|it| it.erasing_until), now)?;
     }
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
@@ -93,8 +92,7 @@ pub(crate) async fn begin<'a>(
         .set(Column::State, State::Pending)
         .set(Column::Issue, Expr::col(Column::Issue).add(1))
         .set(Column::InviterId, inviter.id)
-        .set(Column::InviteeId, invitee.id)
-        .set(Column::NeedsLink, invitee.needs_link)
+        .set(Column::InviteeId, invitee)
         .set(Column::InviterKind, inviter.kind)
         .set(Column::ExpiresAt, expires_at)
         .set(Column::RemindAt, service.remind_at(found.join_link_id, now, expires_at))

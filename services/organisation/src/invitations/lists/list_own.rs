@@ -91,9 +91,7 @@ pub(crate) async fn list_own(
         let moved = person::Entity::find_by_id(call.subject)
             .filter(person::Column::Email.into_expr().not_equals(Column::Email.as_column_ref()));
         let is_pending = Column::State.eq(invitation::State::Pending);
-        rows = rows
-            .filter(Column::NeedsLink.eq(false).or(Column::State.eq(invitation::State::Accepted)))
-            .filter(is_pending.and(Expr::exists(moved.into_query())).not());
+        rows = rows.filter(is_pending.and(Expr::exists(moved.into_query())).not());
     }
     let rows = page.apply(rows, None::<Column>, Column::Id);
     let rows = rows.find_also_related(organisation::Entity).all(database).await?;

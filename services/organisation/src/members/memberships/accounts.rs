@@ -20,6 +20,8 @@ pub(crate) struct Account {
     pub is_email_unverified: bool,
     /// True if the mailbox may be somebody else's. `None` unless [`account_of_invitee`] has asked.
     pub is_email_in_doubt: Option<bool>,
+    /// With `is_email_in_doubt`: the last SSO sign-in that has verified the address.
+    pub email_verified_at: Option<Time>,
     /// The organisation that a service account was made for.
     pub made_for: String,
     /// True for a service account that a root's owner has made.
@@ -72,7 +74,8 @@ pub(crate) async fn account_of_invitee(
 async fn get_user(service: &Organisations, request: GetUserRequest) -> Result<Account, Error> {
     let auth = service.peers.own().await.map_err(of_peer)?;
     let answer = UserServiceClient::new(service.peers.identity(auth)).get_user(request).await;
-    let GetUserResponse { user, is_email_in_doubt } = answer.map_err(of_peer)?.into_inner();
+    let GetUserResponse { user, is_email_in_doubt, email_verified_at } =
+        answer.map_err(of_peer)?.into_inner();
     let user = user.unwrap_or_default();
     match user.status() {
         UserStatus::Active => Ok(Account {
@@ -82,6 +85,7 @@ async fn get_user(service: &Organisations, request: GetUserRequest) -> Result<Ac
             email: user.email,
             is_email_unverified: user.email_unverified,
             is_email_in_doubt,
+            email_verified_at: email_verified_at.as_ref().and_then(api::time),
             display_name: user.display_name,
             given_name: user.given_name,
             family_name: user.family_name,

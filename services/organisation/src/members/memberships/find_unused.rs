@@ -9,7 +9,7 @@ use crate::{
     entity::{
         application_access,
         invitation::{self, DeliveryState, State},
-        membership, organisation, orphaned_account, queued_mail, root_deletion,
+        membership, membership_role, organisation, orphaned_account, queued_mail, root_deletion,
     },
     error::Error,
     foundation::call::Call,
@@ -32,7 +32,7 @@ pub(crate) async fn find_unused(
     call: &Call,
     request: FindUnusedUsersRequest,
 ) -> Result<FindUnusedUsersResponse, Error> {
-    let FindUnusedUsersRequest { user_ids } = request;
+    let FindUnusedUsersRequest { user_ids, counts_only_direct_rights } = request;
     let mut fields = Fields::default();
     if user_ids.len() > MAX_USERS {
         fields.reject("user_ids", Malformed("at most 500 users"));
@@ -47,6 +47,9 @@ pub(crate) async fn find_unused(
     call.require_scope("users.dispose").map_err(Error::ScopeMissing)?;
 
     let (database, now) = (service.database.read(), service.clock.now());
+    if counts_only_direct_rights {
+        return Ok(find_without_direct_rights(database, &wanted).await?);
+    }
     let ids = || wanted.iter().copied();
     let members = membership::Entity::find()
         .select_only()
@@ -114,6 +117,31 @@ pub(crate) async fn find_unused(
         }
         Some(user)
     });
+    Ok(FindUnusedUsersResponse { users: users.collect() })
+}
+
+async fn find_without_direct_rights(
+    connection: &db::Connection,
+    users: &[Uuid],
+) -> Result<FindUnusedUsersResponse, DbErr> {
+    use application_access::Column as Access;
+    use membership_role::Column as HeldRole;
+    let roles = db::by_keys::<membership_role::Entity, _>(
+        connection,
+        &[HeldRole::SubjectId],
+        users.to_vec(),
+    );
+    let roles = roles.filter(HeldRole::IsFromGroup.eq(false)).all(connection).await?;
+    let access = db::by_keys::<application_access::Entity, _>(
+        connection,
+        &[Access::SubjectId],
+        users.to_vec(),
+    );
+    let access = access.filter(Access::IsFromGroup.eq(false)).all(connection).await?;
+    let holders = roles.iter().map(|it| it.subject_id).chain(access.iter().map(|it| it.subject_id));
+    let holders = HashSet::<Uuid>::from_iter(holders);
+    let others = users.iter().filter(|id| !holders.contains(id));
+    let users = others.map(|id| UnusedUser { user_id: id.to_string(), ..UnusedUser::default() });
     Ok(FindUnusedUsersResponse { users: users.collect() })
 }
 

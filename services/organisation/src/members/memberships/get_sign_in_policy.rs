@@ -17,12 +17,7 @@ pub(crate) async fn get_sign_in_policy(
     call: &Call,
     request: GetSignInPolicyRequest,
 ) -> Result<GetSignInPolicyResponse, Error> {
-    let GetSignInPolicyRequest {
-        user_id,
-        organisation_id,
-        show_help_text,
-        show_may_leave_directory,
-    } = request;
+    let GetSignInPolicyRequest { user_id, organisation_id, show_help_text } = request;
     let mut fields = Fields::default();
     let user = fields.read("user_id", parse_id(&user_id));
     let joined = fields.read_optional("organisation_id", &organisation_id, parse_id);
@@ -40,13 +35,10 @@ pub(crate) async fn get_sign_in_policy(
         true => organisation::help_text_for_person(database, user, service.clock.now()).await?,
         false => String::new(),
     };
-    let may_leave_directory = show_may_leave_directory
-        && !sign_in_policy::is_sso_required_of(database, user, service.clock.now()).await?;
     Ok(GetSignInPolicyResponse {
         sign_in_policy: Some(policy.into()),
         factor_demanded_by: demands.name_of_strictest(|it| it.factor),
         phone_demanded_by: demands.name_of_strictest(|it| it.phone),
         help_text,
-        may_leave_directory,
     })
 }

@@ -396,7 +396,8 @@ async fn a_late_reminder_is_dropped_and_a_held_notice_keeps_the_account(test_inf
         user_ids.push(mail.row(id).await.invitee_id.to_string());
     }
     let mut identity = mail.fixture.account("identity", "users.dispose").memberships();
-    let unused = identity.find_unused_users(FindUnusedUsersRequest { user_ids }).await;
+    let unused =
+        identity.find_unused_users(FindUnusedUsersRequest { user_ids, ..Default::default() }).await;
     assert_eq!(unused.unwrap().into_inner().users.len(), HANDFUL);
 }
 

@@ -167,10 +167,7 @@ impl Places<'_> {
         let own = Entity::find()
             .filter(Column::InviteeId.eq(self.account.id))
             .filter(self.counts(Column::OrganisationId));
-        let mut rows =
-            own.order_by_desc(Column::Id).limit(MAX_DIAGNOSED).all(self.database).await?;
-        // An invitation that needs its link may be meant for another reader of the mailbox.
-        rows.retain(|it| !it.needs_link || !matches!(self.view.reader, Reader::Oneself));
+        let rows = own.order_by_desc(Column::Id).limit(MAX_DIAGNOSED).all(self.database).await?;
         for invitation in
             acceptance::build_protos(self.service, self.database, rows, None, self.now).await?
         {

@@ -81,7 +81,10 @@ impl<'a> Tenant<'a> {
     pub async fn join(&mut self) {
         let number = self.people.len();
         let email = format!("{}.{number}@staff.example", self.name);
-        self.people.push(self.staff.scim.create_user(&email, "Ada").await);
+        // Without a stable identifier, a reactivated user would wait for a sign-in.
+        let user =
+            json!({ "userName": email, "displayName": "Ada", "externalId": kernel::random_id() });
+        self.people.push(self.staff.scim.create("/Users", &user).await);
         assert!(self.apply(Step::JoinGroup, number).await);
     }
 

@@ -61,8 +61,8 @@ pub(super) async fn provision(platform: &Platform) -> Provisioning {
     staff.scim.set_active(&tom, false).await;
     staff.scim.post("/Users", &json!({})).await.expect(400);
     staff.scim.create_group("Governors", &[]).await;
-    let successor = json!({ "schemas": [ScimClient::USER], "userName": "tom@staff.example", "externalId": "tbrown" });
-    staff.scim.post("/Users", &successor).await.expect(409);
+    let successor = json!({ "schemas": [ScimClient::USER], "userName": "jbrown", "emails": [{ "value": "joan@staff.example" }] });
+    staff.scim.create("/Users", &successor).await;
     staff.map("Teachers", &school, "approver").await;
     staff.expect_roles(&school, &joan, &["approver"]).await;
     staff

@@ -185,14 +185,17 @@ async fn of_import(case: &mut Case, reason: Reason) {
     };
     if reason == DirectoryConflict {
         // The provider makes the subject from the address as it is typed, so Tom comes back with another subject.
+        directory.vouch_for(&tom).await;
         sign_in_by_sso(&case.scene, &directory.issuer, "Tom@staff.example").await;
         sign_in_by_sso(&case.scene, &directory.issuer, TOM).await;
         case.directory = Some(directory);
         case.is_stuck(reason, "platform_owner", "open conflict with the directory Entra").await;
         return resolve("same_person").await;
     }
-    let namesake = json!({ "schemas": ["urn:ietf:params:scim:schemas:core:2.0:User"], "userName": TOM, "active": true });
-    directory.scim.post("/Users", &namesake).await.expect(409);
+    // Two users want the account, so the platform owner is asked.
+    directory.scim.create_user(TOM, "Thomas").await;
+    let namesake = json!({ "userName": "tom2", "emails": [{ "value": TOM }] });
+    directory.scim.create("/Users", &namesake).await;
     resolve("different_person").await;
     case.change_account(&tom, json!({ "status": "active" })).await;
     case.email = text(&owner.get(&format!("/api/users/{tom}")).await.expect(200)["email"]);
@@ -208,7 +211,8 @@ async fn of_import(case: &mut Case, reason: Reason) {
 async fn of_directory(case: &mut Case, reason: Reason) {
     case.directory = Some(Provisioning::at(&case.scene.platform).await);
     let directory = case.directory.as_ref().expect("a directory");
-    let tom = directory.scim.create_user(TOM, "Tom").await;
+    let user = json!({ "userName": TOM, "displayName": "Tom", "externalId": kernel::random_id() });
+    let tom = directory.scim.create("/Users", &user).await;
     let mut mapping = directory.draft("Staff", &case.scene.school, "user");
     let application_id = case.application.id.clone();
     mapping.applications.push(MappedApplication { application_id, roles: vec!["user".to_owned()] });

@@ -28,7 +28,7 @@ impl Staff {
 
     /// Joins [`GRACE`], and gives her access to a new application.
     async fn with_application(&self, settings: Value) -> Application {
-        let grace = self.with_password().await;
+        let grace = self.with_vouch().await;
         let application = self.scene.register(settings).await;
         let path = format!(
             "/api/organisations/{}/applications/{}/access/{grace}",

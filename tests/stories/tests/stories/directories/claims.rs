@@ -62,7 +62,7 @@ async fn t23_a_user_name_matches_an_invitation_as_an_unverified_address() {
     staff.with_password().await;
     let named = |user_name| grace_with(json!({"email": PRIMARY, "preferred_username": user_name}));
     let in_use = staff.invite_again(GRACE).await;
-    assert_says(&staff.accept(&in_use, named(GRACE)).await, 200, "Enter a code");
+    assert_says(&staff.accept(&in_use, named(GRACE)).await, 200, PROOF);
 
     let unused = staff.invite_again("gh@staff.example").await;
     let alias = staff.accept(&unused, named(PRIMARY)).await;

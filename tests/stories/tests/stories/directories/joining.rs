@@ -167,37 +167,33 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
-async fn a_forgotten_password_works_again_without_the_directory() {
-    for removes_directory in [false, true] {
-        let staff = Staff::set().await;
-        let grace = staff.with_password().await;
-        let form = [
-            ("password", "a wholly different phrase"),
-            ("password_again", "a wholly different phrase"),
-        ];
-        let earlier = staff.forget_password(GRACE).await;
-        let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
-        assert_eq!(staff.browser().submit(&earlier, &form).await.status, 410);
-        staff.assert_no_password_link().await;
+async fn a_forgotten_password_works_again_once_the_domain_is_released() {
+    let mut staff = Staff::set().await;
+    let grace = staff.with_vouch().await;
+    staff.assert_no_password_link().await;
+    let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
+    staff.scene.owner.delete(&staff.path).await.expect(204);
+    assert!(!browser.is_signed_in().await);
+    // An address must wait for its next email.
+    staff.scene.pass(Duration::hours(1)).await;
+    staff.assert_no_password_link().await;
 
-        let path = if removes_directory {
-            staff.path.clone()
-        } else {
-            format!("/api/users/{grace}/directory")
-        };
-        staff.scene.owner.delete(&path).await.expect(204);
-        assert!(!browser.is_signed_in().await);
-        browser.submit(&staff.forget_password(GRACE).await, &form).await;
-        assert!(browser.is_signed_in().await);
-        assert_eq!(staff.user(&grace).await["has_password"], true);
-    }
+    staff.scene.owner.delete("/api/work-domains/staff.example").await.expect(204);
+    staff.scene.pass(Duration::hours(1)).await;
+    let form = [
+        ("password", "a wholly different phrase"),
+        ("password_again", "a wholly different phrase"),
+    ];
+    browser.submit(&staff.forget_password(GRACE).await, &form).await;
+    assert!(browser.is_signed_in().await);
+    assert_eq!(staff.user(&grace).await["has_password"], true);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
 async fn a_program_suspends_a_leaver_at_once() {
     let staff = Staff::set().await;
-    staff.with_password().await;
+    staff.with_vouch().await;
     let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
     let token = staff.scene.platform.service_token("leavers", &["users.suspend"]).await;
     let program = staff.scene.owner.with_token(&token);
@@ -220,7 +216,9 @@ async fn a_thief_who_has_joined_an_account_loses_it_with_its_address() {
     let mut browser = staff.browser();
     browser.sign_in_with_password(ADA).await;
     browser.submit(&confirmation, &[]).await;
-    assert!(staff.sign_in(vouched("thief", GRACE)).await.0.is_signed_in().await);
+    let (mut thief, _) = staff.sign_in(vouched("thief", GRACE)).await;
+    thief.prove_with_password().await;
+    assert!(thief.is_signed_in().await);
 
     let mails = async || staff.scene.platform.texts_mailed_to(ADA).await.join(" ");
     let undo = eventually("the link", async || {
@@ -247,7 +245,7 @@ async fn a_thief_who_has_joined_an_account_loses_it_with_its_address() {
 #[ignore = "long: cargo xtask test --all"]
 async fn a_typed_form_survives_the_way_to_the_directory() {
     let mut staff = Staff::set().await;
-    staff.with_password().await;
+    staff.with_vouch().await;
     let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
     staff.scene.pass(Duration::hours(12)).await;
     assert_says(
@@ -272,10 +270,9 @@ async fn t23_a_link_alone_does_not_take_an_account_that_is_in_use() {
     let link = staff.invite_again(GRACE).await;
     staff.entra.answer_with(grace_with(json!({"xms_edov": null})), Signature::Genuine);
     let mut browser = staff.browser();
-    assert_says(&browser.submit(&format!("{link}/directory"), &[]).await, 200, "Enter a code");
+    assert_says(&browser.submit(&format!("{link}/directory"), &[]).await, 200, PROOF);
     assert_eq!(staff.user(&grace).await["has_password"], true);
-    let code = staff.scene.platform.nth_code_to(GRACE, 1).await;
-    browser.submit("/second-factor", &[("answer", "code"), ("code", &code)]).await;
+    browser.prove_with_password().await;
     assert_eq!(staff.user(&grace).await["has_password"], false);
 }
 
@@ -283,7 +280,7 @@ async fn t23_a_link_alone_does_not_take_an_account_that_is_in_use() {
 #[ignore = "long: cargo xtask test --all"]
 async fn a_renamed_person_gets_the_invitation_to_their_new_address() {
     let staff = Staff::set().await;
-    let grace = staff.with_password().await;
+    let grace = staff.with_vouch().await;
     staff.sign_in(vouched("grace", GRACE)).await;
     let accept = format!("{}/directory", staff.invite_again("hopper@staff.example").await);
     let mut browser = staff.browser();

@@ -47,14 +47,15 @@ async fn a_draft_with_a_mistyped_issuer_is_corrected_tried_and_activated() {
     let active = owner.submit(&path, &[("action", "activate")]).await;
     assert_says(&active, 200, "Manage provisioning");
     assert!(!active.body.contains("name=\"issuer\""));
-    let account = Browser::of(&scene).go_on(GRACE, "/account").await;
-    assert_says(&account, 200, "You sign in with your work account");
+    let mut grace = Browser::of(&scene);
+    assert_says(&grace.go_on(GRACE, "/account").await, 200, PROOF);
+    assert_says(&grace.prove_with_password().await, 200, "You sign in with your work account");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_with_a_new_subject_gets_their_account_back_by_a_decision() {
     let staff = Staff::set().await;
-    let grace = staff.with_password().await;
+    let grace = staff.with_vouch().await;
     staff.sign_in(vouched("grace", GRACE)).await;
     let refused = staff.sign_in(vouched("rehired", GRACE)).await.1;
     assert_says(&refused, 403, "The platform owner can now see this conflict");
@@ -71,7 +72,7 @@ async fn a_person_with_a_new_subject_gets_their_account_back_by_a_decision() {
     assert_says(&page, 200, &format!("{path}?decision=same"));
     let question = owner.open(&format!("{path}?decision=same")).await;
     assert_says(&question, 200, "<strong>Trust</strong>");
-    assert_says(&question, 200, "current SSO link ends");
+    assert_says(&question, 200, "current SSO link");
     assert_says(&owner.open(&format!("{path}?decision=different")).await, 200, "still active");
 
     let form =
@@ -88,8 +89,9 @@ async fn a_mapping_takes_over_direct_roles_and_is_confirmed_after_a_move() {
     let scene = Scene::set().await;
     let school = &scene.owner.create_organisation("Academy", Some(&scene.trust)).await;
     let other = scene.owner.create_organisation("Other trust", None).await;
-    scene.platform.member(&scene.owner, school, GRACE, "admin").await;
+    let member = scene.platform.member(&scene.owner, school, GRACE, "admin").await;
     let staff = Provisioning::at(&scene.platform).await;
+    staff.vouch_for(member.get("/api/me").await.expect(200)["id"].as_str().expect("an id")).await;
     let grace = staff.scim.create_user(GRACE, "Grace Hopper").await;
     let heads = staff.scim.create_group("Heads", &[&grace]).await;
     staff.scim.patch(&format!("/Groups/{heads}"), json!([{ "op": "rename" }])).await.expect(400);
@@ -122,7 +124,7 @@ async fn a_mapping_takes_over_direct_roles_and_is_confirmed_after_a_move() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unverified_import_is_provisioned_once_the_owner_has_seen_what_passes() {
+async fn an_unverified_import_is_bound_once_the_owner_has_seen_what_passes() {
     let scene = Scene::set().await;
     let folder = scene.platform.folder();
     let line = json!({ "type": "person", "subject": "s-17", "email": GRACE });
@@ -131,21 +133,25 @@ async fn an_unverified_import_is_provisioned_once_the_owner_has_seen_what_passes
     let mut import = Process::start(&folder, "users", &arguments, &[]);
     assert!(import.exit().await.success(), "{}", import.stderr());
     let staff = Provisioning::at(&scene.platform).await;
-    let user = json!({ "schemas": [stories::ScimClient::USER], "userName": GRACE });
-    staff.scim.post("/Users", &user).await.expect(409);
+    let waiting = staff.scim.create_user(GRACE, "Grace Hopper").await;
+    let refused = sign_in_by_sso(&scene, &staff.issuer, GRACE).await.1;
+    assert_says(&refused, 403, "The platform owner can now see this conflict");
 
     let mut owner = Browser::of(&scene);
     owner.sign_in_with_password(OWNER).await;
-    let page = owner.open(&format!("/platform/directories/{}/provisioning", staff.directory)).await;
-    assert_says(&page, 200, &format!("/Users<span class=\"hint\"><bdi>{GRACE}"));
-    let link = value_after(&page, "asks\" href=\"");
+    let conflict = staff.conflicts().await.pop().expect("a conflict");
+    let directory = &staff.directory;
+    let link =
+        &format!("/platform/directories/{directory}/conflicts/{}?decision=same", conflict.id);
     let question = owner.open(link).await;
     assert_says(&question, 200, "<code>s-17</code>");
     assert_says(&question, 200, "phone number are removed");
     let form =
         [("decision", "same"), ("effects", value_after(&question, "name=\"effects\" value=\""))];
-    assert_says(&owner.submit(link, &form).await, 200, "must now send the user again");
-    staff.scim.post("/Users", &user).await.expect(201);
+    assert_says(&owner.submit(link, &form).await, 200, "The person must now sign in again.");
+    let page = sign_in_by_sso(&scene, &staff.issuer, GRACE).await.1;
+    assert_says(&page, 200, "You sign in with your work account");
+    assert_eq!(staff.account_of(&waiting).await, conflict.account.expect("an account").id);
 }
 
 /// Returns the value of the first attribute that begins with this markup.

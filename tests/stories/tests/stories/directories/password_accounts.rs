@@ -27,7 +27,7 @@ impl Staff {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
-async fn the_rule_counts_for_new_people_and_never_at_sign_in() {
+async fn the_rule_counts_for_new_people_and_spares_members_at_other_domains() {
     let staff = Staff::on(Platform::on_postgres().await).await;
     let Scene { owner, platform, trust, school, .. } = &staff.scene;
     let eve = platform
@@ -134,5 +134,8 @@ async fn a_password_from_another_tenants_invitation_does_not_evade_the_rule() {
     let refused = browser.submit(&format!("{link}/accept"), &[]).await;
     assert_says(&refused, 403, "Connect your work account first");
     staff.entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
-    assert_says(&staff.browser().submit(&format!("{link}/directory"), &[]).await, 200, "Welcome");
+    let mut browser = staff.browser();
+    assert_says(&browser.submit(&format!("{link}/directory"), &[]).await, 200, PROOF);
+    browser.prove_with_password().await;
+    assert_says(&browser.submit(&format!("{link}/accept"), &[]).await, 200, "Welcome");
 }

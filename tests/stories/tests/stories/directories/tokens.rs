@@ -53,11 +53,9 @@ async fn t23_no_hostile_token_gets_an_account() {
         assert!(!browser.is_signed_in().await);
     }
     assert_eq!(staff.user(&grace).await["has_password"], true);
-    assert_says(
-        &staff.sign_in(vouched("grace", GRACE)).await.1,
-        200,
-        "You sign in with your work account",
-    );
+    let (mut browser, page) = staff.sign_in(vouched("grace", GRACE)).await;
+    assert_says(&page, 200, PROOF);
+    assert_says(&browser.prove_with_password().await, 200, "You sign in with your work account");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -74,12 +72,14 @@ async fn t23_a_standard_provider_must_send_email_verified() {
     .await;
     let directory = json!({"display_name": "Staff", "issuer": issuer.url, "client_id": Issuer::CLIENT_ID, "client_secret": Issuer::CLIENT_SECRET, "domains": ["staff.example"]});
     owner.post("/api/directories", &directory).await.expect(201);
-    for (verified, status) in [(json!(null), 403), (json!(false), 403), (json!(true), 200)] {
+    for (verified, status, text) in
+        [(json!(null), 403, UNVERIFIED), (json!(false), 403, UNVERIFIED), (json!(true), 200, PROOF)]
+    {
         issuer.answer_with(
             json!({"email": GRACE, "email_verified": verified, "xms_edov": true}),
             Signature::Genuine,
         );
-        assert_eq!(staff.browser().go_on(GRACE, "/account").await.status, status, "{verified}");
+        assert_says(&staff.browser().go_on(GRACE, "/account").await, status, text);
     }
 }
 
@@ -87,7 +87,7 @@ async fn t23_a_standard_provider_must_send_email_verified() {
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t36_a_successor_does_not_get_the_account_of_a_reused_address() {
     let staff = Staff::on(Platform::on_postgres().await).await;
-    let grace = staff.with_password().await;
+    let grace = staff.with_vouch().await;
     staff.sign_in(vouched("grace", GRACE)).await;
     let (mut successor, page) = staff.sign_in(vouched("successor", GRACE)).await;
     assert_says(&page, 403, "can now see this conflict in the list for Entra");

@@ -17,9 +17,9 @@ const LISTING: [&str; 2] = ["List", "Search"];
 const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
     Claim Close Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
-    Propose Protect Purge Read Receive Record Refresh Reject Remind Remove Rename Render Renew Reopen Repeat Replay Report \
+    Propose Protect Purge Read Receive Record Refresh Reject Release Remind Remove Rename Render Renew Reopen Repeat Replay Report \
     Reserve Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
-    Unsubscribe Use Watch Withdraw";
+    Unsubscribe Use Vouch Watch Withdraw";
 
 /// The released RPCs that break a convention. No other RPC can be added.
 const EXCEPTIONS: &[&str] = &[

@@ -54,17 +54,18 @@ impl Lives {
     }
 
     pub(super) async fn rename(&mut self, who: usize) {
-        if self.provision(who).await {
-            self.release_addresses(who);
-            self.give_address(who);
-            self.provision(who).await;
-        }
+        self.provision(who).await;
+        let lost = self.addresses_of(who);
+        self.give_address(who);
+        self.provision(who).await;
+        self.free.extend(lost);
     }
 
     pub(super) async fn dismiss(&mut self, who: usize) {
         self.people[who].is_employed = false;
-        self.release_addresses(who);
-        if self.provision(who).await && self.roll(2) == 0 {
+        self.provision(who).await;
+        self.free.extend(self.addresses_of(who));
+        if self.roll(2) == 0 {
             let id = self.people[who].scim_id.take().expect("a user");
             self.log.push(format!("P{who} is deleted"));
             self.staff.scim.delete(&format!("/Users/{id}")).await.expect(204);
@@ -72,28 +73,19 @@ impl Lives {
     }
 
     pub(super) async fn rehire(&mut self, who: usize) {
-        // Usher has refused this person, so it knows only their addresses. Those have not passed on.
-        let has_kept_addresses = !std::mem::take(&mut self.people[who].released).is_empty();
-        if !has_kept_addresses {
-            self.give_address(who);
-        }
+        self.give_address(who);
         if self.people[who].scim_id.is_none() {
             self.name_at_provider(who);
         }
         self.people[who].is_employed = true;
-        for (id, _) in self.accounts.iter().filter(|it| has_kept_addresses && it.1.person == who) {
-            self.staff
-                .owner
-                .patch(&format!("/api/users/{id}"), &json!({ "status": "active" }))
-                .await;
-        }
         self.provision(who).await;
     }
 
-    fn release_addresses(&mut self, who: usize) {
-        let Person { user_name, email, released, .. } = &mut self.people[who];
-        released.extend([user_name.clone(), email.clone()]);
-        released.dedup();
+    fn addresses_of(&self, who: usize) -> Vec<String> {
+        let Person { user_name, email, .. } = &self.people[who];
+        let mut addresses = vec![user_name.clone(), email.clone()];
+        addresses.dedup();
+        addresses
     }
 
     fn give_address(&mut self, who: usize) {
@@ -102,48 +94,62 @@ impl Lives {
         self.people[who].email = address;
     }
 
-    /// Sends a person's present state. Returns false if Usher refuses it.
+    /// Sends a person's present state. Returns true if their user is active, and bound to an active account.
     pub(super) async fn provision(&mut self, who: usize) -> bool {
-        let person = self.people[who].clone();
-        let record = person.record();
-        // Okta looks the `userName` up first, and reuses a leaver's user.
-        let reuses = self.has_stable_ids && person.is_employed && self.roll(2) == 0;
-        let known = match person.scim_id {
-            None if reuses => self.user_named(&person.user_name).await,
-            known => known,
-        };
+        self.make_room_for_user_name(who).await;
+        let record = self.people[who].record();
         let scim = &self.staff.scim;
         let mut answer = None;
-        if let Some(id) = &known {
+        if let Some(id) = &self.people[who].scim_id {
             answer = Some(scim.put(&format!("/Users/{id}"), &record).await)
                 .filter(|it| it.status != 404);
         }
         let answer = match answer {
             Some(answer) => answer,
-            None => {
-                self.people[who].scim_id = None;
-                scim.post("/Users", &record).await
-            }
+            None => scim.post("/Users", &record).await,
         };
-        self.log.push(format!(
-            "{} {}, known: {}",
-            answer.status,
-            summary(&record),
-            known.is_some()
-        ));
-        if answer.status == 409 {
-            self.assert_listed(who).await;
-            return false;
-        }
+        self.log.push(format!("{} {}", answer.status, summary(&record)));
         assert!(answer.status < 300, "{answer:?} {:#?}", self.log);
         let id = text(&answer.body["id"]);
-        self.enter(who, &id, false);
-        if !person.is_employed {
+        if !self.people[who].is_employed {
             self.end_own_method(&id);
         }
         self.people[who].scim_id = Some(id);
-        self.free.append(&mut self.people[who].released);
-        true
+        let bound = self.bound_account(who).await;
+        bound.inspect(|account| self.enter(who, account, false)).is_some()
+    }
+
+    /// Returns the active account to which SCIM has given a person's name. Their SCIM `id` may be an earlier one.
+    pub(super) async fn bound_account(&self, who: usize) -> Option<String> {
+        let name = &self.people[who].name;
+        let path = format!("/api/users?query={name}&page_size=100");
+        let found = self.staff.owner.get(&path).await.expect(200);
+        let bound = found["users"].as_array().expect("users").iter().find(|user| {
+            user["display_name"] == *name
+                && user["status"] == "active"
+                && user["provisioned_by_id"] == self.staff.directory
+        });
+        bound.map(|user| text(&user["id"]))
+    }
+
+    /// A leaver's user may still have the person's `userName`. The provider deletes it, or reuses it as Okta does.
+    async fn make_room_for_user_name(&mut self, who: usize) {
+        let Some(id) = self.user_named(&self.people[who].user_name).await else { return };
+        let path = format!("/Users/{id}");
+        let name = self.staff.scim.get(&path).await.expect(200)["displayName"].take();
+        let earlier = self.people.iter().position(|it| it.name == name).expect("a person");
+        if earlier == who {
+            self.people[who].scim_id = Some(id);
+            return;
+        }
+        self.people[earlier].scim_id = None;
+        if self.people[who].scim_id.is_none() && self.roll(2) == 0 {
+            self.log.push(format!("P{who} gets the user of P{earlier}"));
+            self.people[who].scim_id = Some(id);
+        } else {
+            self.log.push(format!("P{earlier} is deleted"));
+            self.staff.scim.delete(&path).await.expect(204);
+        }
     }
 
     async fn user_named(&self, user_name: &str) -> Option<String> {

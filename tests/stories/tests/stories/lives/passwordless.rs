@@ -31,7 +31,7 @@ pub(super) struct OwnMethod {
 }
 
 impl Lives {
-    /// Six people enrol, every other one with a passkey. Then the directory gets their domain, and provisions them.
+    /// Six people enrol, every other one with a passkey. Then the directory gets their domain, and sends them with SCIM.
     pub(super) async fn buy_company(&mut self) -> [usize; 6] {
         self.add_social_provider().await;
         let people: [usize; 6] = std::array::from_fn(|number| {
@@ -49,7 +49,7 @@ impl Lives {
             .await
             .expect(200);
         for who in people {
-            assert!(self.provision(who).await, "{:#?}", self.log);
+            assert!(!self.provision(who).await, "{:#?}", self.log);
         }
         people
     }
@@ -69,7 +69,7 @@ impl Lives {
         }
         let entered = match method.is_some_and(|it| it.passkey.is_some()) {
             true => self.answer_with_passkey(who, "").await,
-            false => self.continue_with_provider(who, "").await.and_then(|it| it.user),
+            false => self.continue_with_provider(who, "", "").await.and_then(|it| it.user),
         };
         let Some(user) = entered else { return false };
         let is_valid = method.is_some_and(|it| it.account == user.id && !it.has_ended);
@@ -85,14 +85,21 @@ impl Lives {
         }
     }
 
+    /// A person answers the holder's proof with their passkey or linked identity, if they have one.
+    pub(super) async fn prove_with_own_method(&self, who: usize, token: &str) -> Option<User> {
+        if self.own_methods.get(&who)?.passkey.is_some() {
+            return self.answer_with_passkey(who, token).await;
+        }
+        self.continue_with_provider(who, "", token).await;
+        self.complete(token).await
+    }
+
     /// A person answers a challenge with their passkey. Without a token, they sign in with it alone.
-    pub(super) async fn answer_with_passkey(&self, who: usize, token: &str) -> Option<User> {
+    async fn answer_with_passkey(&self, who: usize, token: &str) -> Option<User> {
         let passkey = self.own_methods.get(&who)?.passkey.as_ref()?;
         let challenge_token =
             show_passkey(&self.platform, token, |options| passkey.get(options)).await?;
-        let request = CompleteFactorChallengeRequest { challenge_token, ..Default::default() };
-        let mut client = FactorServiceClient::new(self.platform.identity());
-        client.complete_factor_challenge(request).await.ok()?.into_inner().user
+        self.complete(&challenge_token).await
     }
 
     async fn is_active_with_link(&self, account: &str) -> bool {
@@ -135,7 +142,7 @@ impl Lives {
                 let mut users = UserServiceClient::new(self.platform.identity());
                 users.enrol_user(request).await.expect("an enrolment").into_inner().user
             }
-            None => self.continue_with_provider(who, token).await.and_then(|it| it.user),
+            None => self.continue_with_provider(who, token, "").await.and_then(|it| it.user),
         };
         let account = user.expect("an enrolled user").id;
         self.log.push(format!("P{who} enrols without a password, with a passkey: {has_passkey}"));
@@ -144,8 +151,13 @@ impl Lives {
         self.own_methods.insert(who, OwnMethod { account, passkey, has_ended: false });
     }
 
-    /// Signs a person in at the social provider, or enrols them with a link. `None` if there is no provider.
-    async fn continue_with_provider(&self, who: usize, link_token: &str) -> Option<SocialSignIn> {
+    /// Signs a person in at the social provider, perhaps for a link or a challenge. `None` if there is no provider.
+    async fn continue_with_provider(
+        &self,
+        who: usize,
+        link_token: &str,
+        challenge_token: &str,
+    ) -> Option<SocialSignIn> {
         let Social { issuer, id } = self.social.as_ref()?;
         let person = &self.people[who];
         let claims = json!({ "sub": person.name, "email": person.email, "email_verified": true });
@@ -154,6 +166,7 @@ impl Lives {
         let request = BeginSocialSignInRequest {
             provider_id: id.clone(),
             link_token: link_token.to_owned(),
+            challenge_token: challenge_token.to_owned(),
             ..Default::default()
         };
         let begun = client.begin_social_sign_in(request).await.expect("a sign-in").into_inner();

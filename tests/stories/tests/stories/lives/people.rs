@@ -1,13 +1,15 @@
 //! What people and administrators do in Usher.
 
 use api::identity::v1::{
-    BeginDirectorySignInRequest, DirectoryFailure, FinishDirectorySignInRequest,
-    FinishDirectorySignInResponse, RequestPasswordResetRequest, ResetPasswordRequest,
-    begin_directory_sign_in_request::Person, challenge_service_client::ChallengeServiceClient,
-    directory_service_client::DirectoryServiceClient,
+    AnswerFactorChallengeRequest, BeginDirectorySignInRequest, CompleteFactorChallengeRequest,
+    DirectoryFailure, FinishDirectorySignInRequest, FinishDirectorySignInResponse,
+    RequestPasswordResetRequest, ResetPasswordRequest, User,
+    answer_factor_challenge_request::Answer, begin_directory_sign_in_request::Person,
+    challenge_service_client::ChallengeServiceClient,
+    directory_service_client::DirectoryServiceClient, factor_service_client::FactorServiceClient,
 };
 use serde_json::json;
-use stories::Process;
+use stories::{PASSWORD, Process};
 use testkit::Signature;
 
 use super::Lives;
@@ -33,7 +35,7 @@ impl Lives {
         let arguments = ["users", "import", "in.jsonl", "--source", "old", "--data-dir", "."];
         let mut process = Process::start(&folder, "users", &arguments, &[]);
         assert!(process.exit().await.success(), "{}{}", process.stdout(), process.stderr());
-        assert!(process.stderr().contains("unverified address: 2. SCIM lists a conflict"));
+        assert!(process.stderr().contains("unverified address: 2."));
         for who in 0..self.people.len() {
             self.provision(who).await;
         }
@@ -48,12 +50,14 @@ impl Lives {
         self.log.push(format!("P{who} enrols"));
         let id = text(&member.get("/api/me").await.expect(200)["id"]);
         assert!(self.has_rights(&id).await);
+        let person = &mut self.people[who];
+        person.alias_account = (person.email != person.user_name).then(|| id.clone());
         self.enter(who, &id, true);
         self.provision(who).await;
     }
 
     pub(super) async fn grant(&mut self, who: usize) {
-        let Some(id) = self.people[who].scim_id.clone() else { return };
+        let Some(id) = self.bound_account(who).await else { return };
         let member = json!({ "user_id": id, "roles": ["admin"] });
         let answer = self
             .staff
@@ -77,7 +81,7 @@ impl Lives {
     pub(super) async fn try_sign_in(&mut self, who: usize) -> bool {
         let mut answer = self.visit_provider(who).await;
         if !answer.challenge_token.is_empty() {
-            answer.user = self.answer_with_passkey(who, &answer.challenge_token).await;
+            answer.user = self.prove(who, &answer.challenge_token).await;
         }
         self.log.push(format!("P{who} signs in: {:?}", answer.failure()));
         // Every refusal must list a conflict, except `NoAccount`: SCIM has yet to create that account.
@@ -89,8 +93,43 @@ impl Lives {
             self.enter(who, &user.id, true);
             self.end_own_method(&user.id);
         }
-        // A challenge asks for an emailed code, so it is no refusal.
-        answer.user.is_some() || !answer.challenge_token.is_empty()
+        answer.user.is_some()
+    }
+
+    /// A person tries to prove that the account at their address is theirs. Otherwise they ask an administrator.
+    async fn prove(&self, who: usize, token: &str) -> Option<User> {
+        if let Some(user) = self.prove_with_own_method(who, token).await {
+            return Some(user);
+        }
+        let path = format!("/api/users?query={}", self.people[who].email);
+        let found = self.staff.owner.get(&path).await.expect(200);
+        let mut users = found["users"].as_array().expect("users").iter();
+        let wanted = users.find(|user| user["email"] == self.people[who].email);
+        let wanted = wanted.and_then(|user| self.accounts.get(&text(&user["id"])));
+        let knows_password = wanted.is_some_and(|account| account.person == who);
+        let answer = match knows_password {
+            true => Answer::Password(PASSWORD.to_owned()),
+            false => Answer::CannotProve(true),
+        };
+        let request = AnswerFactorChallengeRequest {
+            challenge_token: token.to_owned(),
+            answer: Some(answer),
+            ..Default::default()
+        };
+        let mut client = FactorServiceClient::new(self.platform.identity());
+        let answered = client.answer_factor_challenge(request).await;
+        assert!(answered.is_ok(), "{answered:?} {:#?}", self.log);
+        self.complete(token).await
+    }
+
+    /// Completes a challenge. Returns `None` if it still has a step.
+    pub(super) async fn complete(&self, token: &str) -> Option<User> {
+        let request = CompleteFactorChallengeRequest {
+            challenge_token: token.to_owned(),
+            ..Default::default()
+        };
+        let mut client = FactorServiceClient::new(self.platform.identity());
+        client.complete_factor_challenge(request).await.ok()?.into_inner().user
     }
 
     /// A person types their address, and signs in at the provider.

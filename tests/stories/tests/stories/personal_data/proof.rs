@@ -89,6 +89,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     })
     .await;
 
+    provisioned.add_rival().await;
     let former = Box::pin(site.former_member(&provisioned.staff)).await;
     provisioned.staff.scim.set_active(&provisioned.id, false).await;
     let disputed = Box::pin(site.disputed_person()).await;
@@ -96,9 +97,10 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     Box::pin(site.bounced_invitee()).await;
     let shop = site.scene.register(json!({ "open": true, "registration": "everybody" })).await;
     let registered = Box::pin(sign_up(&site.scene, &shop, "plantedregistered@example.com")).await;
-    // Only a confused provider fills these columns, and the story's one leaver cannot take those routes too.
+    // A stable identifier has no marker, and only earlier releases fill the hashes of addresses.
     let doubt = "UPDATE scim_users SET bound_external_id = 'PlantedBound';
         UPDATE users SET doubted_email_hash = (SELECT email_hash FROM scim_users WHERE user_id = users.id),
+        leaver_external_id_hash = (SELECT email_hash FROM scim_users WHERE user_id = users.id),
         contested_email_hash = (SELECT email_hash FROM scim_users WHERE user_id = users.id)";
     site.scene.platform.execute("identity", doubt).await;
     faults.extend(lasting_faults(async || differences_to_declaration(&marked().await)).await);

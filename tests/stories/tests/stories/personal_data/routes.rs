@@ -49,6 +49,17 @@ pub struct Provisioned {
     pub staff: Provisioning,
 }
 
+impl Provisioned {
+    /// Sends a second user with the same address. It waits with a conflict, and may be another person.
+    pub async fn add_rival(&self) {
+        let user = json!({
+            "userName": "plantedduplicate@staff.example", "externalId": "PlantedClaimant",
+            "displayName": "PlantedRival", "emails": [{ "value": PROVISIONED, "primary": true }],
+        });
+        self.staff.scim.create("/Users", &user).await;
+    }
+}
+
 impl Site {
     pub async fn on_sqlite() -> Self {
         Self::on(Platform::embedded).await
@@ -90,7 +101,9 @@ impl Site {
         .await;
 
         let staff = Provisioning::at(&self.scene.platform).await;
-        let mut user = json!({
+        let imported = staff.owner.get(&format!("/api/users?query={PROVISIONED}")).await;
+        staff.vouch_for(&text(&imported.expect(200)["users"][0]["id"])).await;
+        let user = json!({
             "schemas": [ScimClient::USER], "userName": PROVISIONED, "externalId": "PlantedExternal",
             "displayName": "PlantedGiven PlantedFamily",
             "name": { "givenName": "PlantedScimGiven", "familyName": "PlantedScimFamily" },
@@ -109,10 +122,7 @@ impl Site {
         self.set_attributes(&self.scene.trust, &id, "Mapped").await;
         self.scene.cookie = sign_in_by_sso(&self.scene, &staff.issuer, PROVISIONED).await.0;
         self.scene.sign_in(&self.wiki, "scope=openid").await;
-
-        // A second user with the same address is a conflict.
-        user["userName"] = json!("plantedduplicate@staff.example");
-        user["externalId"] = json!("PlantedClaimant");
+        // The log of requests keeps the name of a user who is refused.
         staff.scim.post("/Users", &user).await.expect(409);
         self.upload(PROVISIONED).await;
         Provisioned { id, staff }
@@ -215,7 +225,7 @@ impl Site {
         .await;
         person.submit_with_cookie(&undo, &[], "").await;
 
-        // These two columns copy others of their row, after an SMS code and after the deletion of a directory.
+        // These two columns copy others of their row, after an SMS code and in the data of earlier releases.
         let copy = "UPDATE users SET confirmed_phone = '+442079460123', given_up_email = email
             WHERE former_email <> ''";
         self.scene.platform.execute("identity", copy).await;

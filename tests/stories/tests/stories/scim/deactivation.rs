@@ -41,7 +41,7 @@ async fn deactivate_a_member(scene: &mut Scene, staff: &Provisioning) {
     });
     let wiki = scene.register(settings).await;
     let academy = owner.create_organisation("Academy", None).await;
-    let grace = &*scim.create_user(GRACE, "Grace Hopper").await;
+    let grace = &*create_with_stable_id(scim, GRACE).await;
     scim.create_group("Heads", &[grace]).await;
     let mut mapping = staff.draft("Heads", &scene.school, "user");
     let roles = vec!["editor".to_owned()];
@@ -120,7 +120,7 @@ async fn deactivate_an_invited_person(scene: &Scene, staff: &Provisioning) {
     let invitation = owner.invite(&scene.school, ALAN, "user").await;
     let invited = owner.get(&format!("/api/users?query={ALAN}")).await.expect(200);
     assert_eq!(invited["users"][0]["status"], "invited");
-    let alan = &*scim.create_user(ALAN, "Alan Turing").await;
+    let alan = &*create_with_stable_id(scim, ALAN).await;
     assert_eq!(invited["users"][0]["id"], alan);
     scim.set_active(alan, false).await;
     expect_revoked(staff, &invitation).await;
@@ -134,7 +134,16 @@ async fn deactivate_an_invited_person(scene: &Scene, staff: &Provisioning) {
     assert_eq!(account(staff, alan).await["status"], "suspended");
     assert_eq!(sign_in_by_sso(scene, issuer, ALAN).await.1.status, 403);
     owner.patch(&path, &json!({ "status": "active" })).await.expect(200);
+    // The suspension has made it an account in use, which his address no longer opens.
+    assert_eq!(sign_in_by_sso(scene, issuer, ALAN).await.1.status, 403);
+    staff.vouch_for(alan).await;
     assert_eq!(sign_in_by_sso(scene, issuer, ALAN).await.1.status, 200);
+}
+
+/// Only a user with a stable identifier returns to an account in use before its holder signs in.
+async fn create_with_stable_id(scim: &ScimClient, email: &str) -> String {
+    let user = json!({ "userName": email, "externalId": kernel::random_id() });
+    scim.create("/Users", &user).await
 }
 
 async fn expect_revoked(staff: &Provisioning, invitation: &str) {

@@ -67,7 +67,9 @@ async fn only_a_directory_satisfies_require_sso() {
         "client_secret": Issuer::CLIENT_SECRET,
         "domains": ["example.com"],
     });
-    owner.post("/api/directories", &directory).await.expect(201);
+    let directory = owner.post("/api/directories", &directory).await.expect(201);
+    let maria = owner.get(&format!("/api/users?query={MARIA}")).await.expect(200);
+    stories::vouch_for(platform, &text(&directory["id"]), &text(&maria["users"][0]["id"])).await;
     assert_says(&google.sign_in(&scene, "/account").await, 403, "Enter it on the sign-in page");
     assert_says(&sign_in_by_sso(&scene, &entra, MARIA).await.1, 200, "Your account</h1>");
     eventually("the domain", async || {

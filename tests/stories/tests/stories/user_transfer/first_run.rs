@@ -6,7 +6,9 @@ use stories::OWNER;
 use testkit::eventually;
 use totp_rs::Totp;
 
-use super::{ADA, PASSWORD, Site, TOTP, WIKI, assert_report, at_acme, at_both_sites, person};
+use super::{
+    ADA, JOINS, PASSWORD, Site, TOTP, WIKI, assert_report, at_acme, at_both_sites, person,
+};
 use crate::{
     openid::scene::{Application, Scene, claims_of, text},
     second_factors::enter_code,
@@ -236,6 +238,10 @@ async fn an_existing_account_keeps_its_identifier_and_credentials() {
         (2, "keeps its own password"),
         (4, "refused: the person is suspended in the source"),
     ];
+    site.write(&lines);
+    let foreseen = site.run(&["--dry-run"]).await;
+    assert!(foreseen.contains(&format!("{JOINS} \"Ada Lovelace\" ({id})")), "{foreseen}");
+    assert_eq!(foreseen.matches(JOINS).count(), 1, "{foreseen}");
     assert_report(&site.import(&lines, &[]).await, &remarks, "2 created, 1 updated");
 
     assert_eq!(site.sign_in("ada@example.com", PASSWORD).await.status, 401);
@@ -260,18 +266,6 @@ async fn an_existing_account_keeps_its_identifier_and_credentials() {
     let lines = [person(ADA, "eve", json!({})), person("1", "di", json!({}))];
     let remarks = [(1, "belongs to another user"), (2, "has not confirmed it")];
     assert_report(&site.import(&lines, &["--source", "other"]).await, &remarks, "2 refused");
-
-    // A directory has known Cy, so a person of another name is the address's next or previous holder.
-    // A line without a name raises no doubt.
-    let known = "UPDATE users SET display_name = 'Cyrus Young', directory_name = 'Cyrus Young'
-        WHERE email = 'cy@example.com'";
-    site.platform.execute("identity", known).await;
-    let lines = [
-        person("5", "cy", json!({ "display_name": "Cyril Tan" })),
-        person("6", "cy", json!({ "display_name": "" })),
-    ];
-    let remarks = [(1, "under another name"), (2, "keeps its own password")];
-    assert_report(&site.import(&lines, &[]).await, &remarks, "1 refused");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -171,6 +171,11 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
             "history-overdue"
         }
 
+        ("directory", DirectoriesUpdate, _)
+            if detail(record, DetailKind::Field) == "released_domain" =>
+        {
+            "history-domain-released"
+        }
         ("user", UsersUpdate, _) => return account_update(record),
         ("group_mapping", GroupMappingsUpdate, _) => match state {
             "disabled" => "history-mapping-disabled",

@@ -158,7 +158,11 @@ mod tests {
     #[test]
     fn conflicts_recovery_codes_and_mapping_states_have_own_sentences() {
         for (record, ending) in [
-            ("users.update user field=directory_conflict", "conflict about the account of Ada."),
+            ("users.update user field=directory_conflict", "Ada belongs to a directory’s person."),
+            (
+                "directories.update directory field=released_domain field=old.example",
+                "released a work domain. Changed: old.example.",
+            ),
             ("users.update user field=factors recovery_code=c1", "Ada used a recovery code."),
             ("users.update user field=identity_linked", "Ada connected a social provider."),
             ("users.update user field=identity_unlinked", "provider from the account of Ada."),

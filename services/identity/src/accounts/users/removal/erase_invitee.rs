@@ -3,7 +3,7 @@ use kernel::{EmailAddress, Fields};
 use sea_orm::IntoActiveModel as _;
 use service::Caller;
 
-use super::erasure::{erase_account, erase_mentions, remove_memberships};
+use super::erasure::{erase_account, erase_mentions, erase_waiting_users, remove_memberships};
 use crate::{
     Identity,
     entity::{former_address, former_user, user},
@@ -51,6 +51,7 @@ pub(crate) async fn erase_invitee(
     };
     db::insert_all(&tx, vec![former.into_active_model()]).await?;
     former_address::record(&tx, id, email.as_str(), now).await?;
+    erase_waiting_users(identity, &tx, email.as_str(), false, caller).await?;
     erase_mentions(&tx, id, vec![email.into()]).await?;
     publish_change(identity, &tx, id, UserChange::Erased, Some(caller), None).await?;
     tx.commit().await?;

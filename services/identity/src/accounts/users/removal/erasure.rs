@@ -21,7 +21,7 @@ use crate::{
         session, ticket, user,
     },
     error::Error,
-    foundation::events::publish_change,
+    foundation::{email_addresses::is_placeholder, events::publish_change},
 };
 
 /// Erases a locked account, and commits. Event: `identity.user.changed.v1`.
@@ -51,6 +51,7 @@ pub(crate) async fn erase_account(
     let mut names = Vec::from_iter(records.iter().map(|it| it.user_name.to_lowercase()));
     names.push(user.email.clone());
     erase_mentions(&tx, id, names).await?;
+    erase_waiting_users(identity, &tx, &user.email, user.is_leaver(), by).await?;
     former_user::remove_user(&tx, user, former_user::RemovalReason::Erased, now).await?;
     publish_change(identity, &tx, id, UserChange::Erased, Some(by), None).await?;
     tx.commit().await?;
@@ -68,6 +69,28 @@ pub(crate) async fn erase_removed(
 ) -> Result<(), DbErr> {
     for former in former_user::mark_erased(tx, which, at).await? {
         publish_change(identity, tx, former.id, UserChange::Erased, Some(by), None).await?;
+    }
+    Ok(())
+}
+
+/// Erases the SCIM users that wait for an address. If its holder has left, an active one is their successor, and stays.
+pub(super) async fn erase_waiting_users(
+    identity: &Identity,
+    tx: &Transaction,
+    email: &str,
+    has_left: bool,
+    by: &Caller,
+) -> Result<(), DbErr> {
+    let waiting = scim_user::waiting_for(tx, vec![email.to_owned()]).all(&**tx).await?;
+    for row in waiting.iter().filter(|row| !(has_left && row.is_active)) {
+        // A colleague who waits for the address has an account of their own, and now gets it.
+        let account = user::lock(tx, row.user_id).await?;
+        if let Some(stand_in) = account.filter(|own| is_placeholder(&own.email) && !own.is_in_use())
+        {
+            let reason = former_user::RemovalReason::Erased;
+            former_user::remove_user(tx, &stand_in, reason, identity.clock.now()).await?;
+            publish_change(identity, tx, stand_in.id, UserChange::Erased, Some(by), None).await?;
+        }
     }
     Ok(())
 }

@@ -192,10 +192,25 @@ pub(crate) async fn find_unused(
     identity: &Identity,
     users: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, UnusedUser>, Error> {
+    let user_ids = users.into_iter().map(|id| id.to_string()).collect();
+    ask_unused(identity, FindUnusedUsersRequest { user_ids, counts_only_direct_rights: false })
+        .await
+}
+
+/// Asks the organisation service whether a user has no rights but those from SCIM groups.
+pub(crate) async fn lacks_direct_rights(identity: &Identity, user: Uuid) -> Result<bool, Error> {
+    let user_ids = vec![user.to_string()];
+    let request = FindUnusedUsersRequest { user_ids, counts_only_direct_rights: true };
+    Ok(!ask_unused(identity, request).await?.is_empty())
+}
+
+async fn ask_unused(
+    identity: &Identity,
+    request: FindUnusedUsersRequest,
+) -> Result<HashMap<Uuid, UnusedUser>, Error> {
     let auth = identity.own_auth("users.dispose")?;
     let mut client = MembershipServiceClient::new(identity.peers.organisation(auth));
-    let user_ids = users.into_iter().map(|id| id.to_string()).collect();
-    let answer = client.find_unused_users(FindUnusedUsersRequest { user_ids }).await;
+    let answer = client.find_unused_users(request).await;
     let found = answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner().users;
     let by_id = |it: UnusedUser| Some((kernel::parse_id(&it.user_id).ok()?, it));
     Ok(found.into_iter().filter_map(by_id).collect())

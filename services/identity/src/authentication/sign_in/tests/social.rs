@@ -28,6 +28,7 @@ testkit::on_both_databases!(
     a_provider_is_one_factor_and_nothing_is_linked_before_the_second,
     #[long_on_postgres]
     a_directorys_domain_has_no_social_sign_in,
+    a_linked_identity_proves_the_holder_of_its_own_account,
     #[long_on_postgres]
     a_factor_stands_for_a_missing_or_old_auth_time,
     an_enrolment_waits_for_a_suspended_root_and_keeps_the_profile,
@@ -341,8 +342,8 @@ async fn a_directorys_domain_has_no_social_sign_in(test_infra: TestInfra) {
     let _directory = fixture.with_directory(false).await;
     assert_eq!(scene.sign_in(claims("early", early)).await.failure(), SocialFailure::SsoRequired);
     // The directory may not know the person.
-    let request = RequestPasswordResetRequest { email: early.to_owned(), ..Default::default() };
-    fixture.links().request_password_reset(request).await.unwrap();
+    let request = SendPasswordResetRequest { id: fixture.id_of(early).await, ..Default::default() };
+    fixture.manager().users().send_password_reset(request).await.unwrap();
     let link = fixture.link(Purpose::Password, AccountMail::PasswordReset).await;
     challenges::reset(fixture, &link, "").await.unwrap();
 
@@ -351,6 +352,37 @@ async fn a_directorys_domain_has_no_social_sign_in(test_infra: TestInfra) {
     let tokens = fixture.sign_in(crate::testing::STAFF).await.unwrap().tokens.unwrap();
     let connected = scene.visit(&fixture.own(&tokens), connecting(OWNER.1)).await;
     assert_eq!(reason(connected), "DIRECTORY_REQUIRED");
+}
+
+async fn a_linked_identity_proves_the_holder_of_its_own_account(test_infra: TestInfra) {
+    let scene = SocialScene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let email = "ida@staff.example";
+    let mut ids = Vec::new();
+    for (subject, email) in [("ida", email), ("alan", "alan@example.com")] {
+        ids.push(scene.invite(email).await);
+        scene.enrol(claims(subject, email)).await.tokens.unwrap();
+    }
+    let (issuer, directory) = fixture.with_directory(false).await;
+    let token = fixture.return_from(&issuer, claims("at work", email)).await.challenge_token;
+    let challenge = fixture.read(&token).await.unwrap();
+    assert!(challenge.proves_holder && !challenge.has_password);
+    assert_eq!(challenge.social_provider_ids, [scene.provider_id.as_str()]);
+
+    let prove = async |subject: &str| {
+        let request =
+            BeginSocialSignInRequest { challenge_token: token.clone(), ..Default::default() };
+        scene.finish(scene.callback(request, claims(subject, email)).await).await.unwrap()
+    };
+    for subject in ["alan", "stranger"] {
+        assert_eq!(prove(subject).await.failure(), SocialFailure::UnknownIdentity);
+        assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_STEP_WRONG");
+    }
+    let proved = prove("ida").await;
+    assert_eq!((&proved.challenge_token, proved.tokens), (&token, None));
+    let user = fixture.complete(&token).await.unwrap().user.unwrap();
+    assert_eq!((&user.id, &user.directory_id), (&ids[0], &directory.id));
+    assert_eq!(scene.links().await.len(), 1, "the subject has replaced her linked identity");
 }
 
 async fn an_enrolment_waits_for_a_suspended_root_and_keeps_the_profile(test_infra: TestInfra) {

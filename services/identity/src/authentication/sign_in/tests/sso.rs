@@ -47,7 +47,11 @@ fn with_mfa() -> Value {
 
 impl TestService {
     /// Answers the step of a challenge with a passkey. Without a challenge, it begins a sign-in. Returns the challenge.
-    async fn use_passkey(&self, token: &str, answer: impl FnOnce(&Value) -> String) -> String {
+    pub(super) async fn use_passkey(
+        &self,
+        token: &str,
+        answer: impl FnOnce(&Value) -> String,
+    ) -> String {
         let request = PreparePasskeyRequest { challenge_token: token.to_owned(), device: None };
         let prepared = self.factors().prepare_passkey(request).await.unwrap().into_inner();
         let passkey = answer(&serde_json::from_str(&prepared.options).unwrap());
@@ -62,7 +66,7 @@ impl TestService {
         self.come_back(self.sso_callback_of(issuer, link).await).await.unwrap().challenge_token
     }
 
-    async fn add_passkey(&self, tokens: &SessionTokens) -> Authenticator {
+    pub(super) async fn add_passkey(&self, tokens: &SessionTokens) -> Authenticator {
         let token = self.begin(tokens, FactorGoal::AddFactor).await;
         self.enter_code(&token).await;
         let mut browser = Authenticator::new(LOCAL);
@@ -191,9 +195,6 @@ async fn a_second_factor_does_not_sign_in_alone_once_the_link_to_sso_ends(test_i
     fixture.manager().directories().remove_directory_identity(request).await.unwrap();
     assert_eq!(by_passkey().await, "DIRECTORY_REQUIRED");
 
-    let token = fixture.sign_in_at(&issuer, staff()).await.challenge_token;
-    fixture.use_passkey(&token, |options| browser.get(options)).await;
-    fixture.complete(&token).await.unwrap();
     let request = DeleteDirectoryRequest { id: stored.id };
     fixture.owner().await.directories().delete_directory(request).await.unwrap();
     assert_eq!(by_passkey().await, "DIRECTORY_REQUIRED");

@@ -194,7 +194,11 @@ async fn without_a_factor_an_emailed_reset_link_verifies_the_address(test_infra:
 
     fixture.pass(Duration::days(1));
     let earlier = challenge_of(fixture.sign_in(STAFF).await);
-    let user = imported.reset(&imported.emailed_link().await, "").await.unwrap();
+    // The address is at a work domain, so staff must send the link.
+    let request = SendPasswordResetRequest { id: imported.id.to_string(), ..Default::default() };
+    fixture.manager().users().send_password_reset(request).await.unwrap();
+    let link = fixture.link(Purpose::Password, AccountMail::PasswordReset).await;
+    let user = imported.reset(&link, "").await.unwrap();
     assert_eq!((user.id, user.email_unverified), (imported.id.to_string(), false));
     let row = imported.row().await;
     assert!(row.first_password_at > Some(row.created_at + Duration::hours(23)));
@@ -255,19 +259,15 @@ async fn t23_sso_skips_neither_the_mailbox_nor_the_imported_factor(test_infra: T
     let Imported { fixture, issuer, id } = &imported;
     let mut claims = staff();
     claims["amr"] = json!(["pwd", "mfa"]);
+    let unlinked = imported.row().await;
     let token = fixture.sign_in_at(issuer, claims.clone()).await.challenge_token;
     assert_eq!(fixture.enter_code(&token).await, STAFF.0);
     assert_eq!(fixture.complete(&token).await.unwrap().user.unwrap().id, id.to_string());
     let linked = imported.row().await;
     assert!(linked.directory_id.is_some() && !linked.is_email_unverified);
 
+    imported.change(|user| *user = unlinked).await;
     imported.add_app().await;
-    imported
-        .change(|user| {
-            user.is_email_unverified = true;
-            user.directory_id = None;
-        })
-        .await;
     let token = fixture.sign_in_at(issuer, claims.clone()).await.challenge_token;
     assert_eq!(reason(imported.new_account(&token).await), "CHALLENGE_STEP_WRONG");
     fixture.enter_code(&token).await;

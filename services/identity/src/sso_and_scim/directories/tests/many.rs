@@ -4,17 +4,14 @@ use sea_orm::{ConnectionTrait as _, IntoActiveModel as _};
 
 use super::*;
 use crate::{
-    domain::account_matching::Doubt,
     entity::directory_conflict::{self, Claimant},
-    sso_and_scim::{directories::index, scim_provisioning::find_twins},
+    sso_and_scim::directories::index,
     testing::Caller,
 };
 
 testkit::on_both_databases!(
     directories_are_searched_and_listed_in_pages_on_request,
     the_list_marks_and_finds_directories_with_open_conflicts,
-    #[long_on_postgres]
-    twins_are_searched_in_turns_after_a_start_and_monthly,
 );
 
 fn customer(name: &str) -> Directory {
@@ -44,15 +41,6 @@ async fn read_pages(owner: &Caller, mut request: ListDirectoriesRequest) -> Vec<
         }
         request.page_token = page.next_page_token;
     }
-}
-
-/// Runs the search for twins a second later. Returns the number of directories that it has finished.
-async fn search_twins(fixture: &TestService, started_at: kernel::Time) -> usize {
-    fixture.pass(Duration::seconds(1));
-    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
-    find_twins::run(&identity, started_at).await.unwrap();
-    let rows = directory::all(fixture.database.read()).await.unwrap();
-    rows.iter().filter(|it| it.twins_searched_at == Some(identity.clock.now())).count()
 }
 
 async fn directories_are_searched_and_listed_in_pages_on_request(test_infra: TestInfra) {
@@ -95,27 +83,17 @@ async fn the_list_marks_and_finds_directories_with_open_conflicts(test_infra: Te
     let ids = fixture.add_directories(5, |it| it.version = 1).await;
     index::reindex(&fixture.database).await.unwrap();
     let account = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
-    // The account is not disputed, so those conflicts have lost their cause.
-    for (index, doubt, count) in [
-        (0, Doubt::Alias, 110),
-        (1, Doubt::Disputed, 1),
-        (2, Doubt::Disputed, 110),
-        (2, Doubt::Alias, 1),
-        (4, Doubt::Alias, 1),
-    ] {
+    let moved = user::Model { email: "moved@staff.example".to_owned(), ..account.clone() };
+    // The conflicts about another address of the account have lost their cause.
+    for (index, wanted, count) in
+        [(0, &account, 110), (1, &moved, 1), (2, &moved, 110), (2, &account, 1), (4, &account, 1)]
+    {
         fixture.pass(Duration::seconds(1));
         let rows = (0..count).map(|_| {
-            let claimant = Claimant {
-                directory: ids[index],
-                id: fixture.new_id().to_string(),
-                user_name: None,
-                name: String::new(),
-                email: STAFF.0.to_owned(),
-                is_active: true,
-            };
-            claimant
-                .conflict(&fixture.test_infra.infra.clock, doubt, &account, None)
-                .into_active_model()
+            let claimant =
+                Claimant::of_sign_in(ids[index], &fixture.new_id().to_string(), "", STAFF.0);
+            let clock = &fixture.test_infra.infra.clock;
+            directory_conflict::Model::new(clock, &claimant, wanted, None).into_active_model()
         });
         let insert = directory_conflict::Entity::insert_many(rows);
         insert.exec_without_returning(fixture.database.write()).await.unwrap();
@@ -139,22 +117,7 @@ async fn the_list_marks_and_finds_directories_with_open_conflicts(test_infra: Te
         .await
         .unwrap();
     let left = directory_conflict::Entity::find().all(fixture.database.read()).await.unwrap();
-    assert_eq!(
-        Vec::from_iter(left.iter().map(|it| it.kind())),
-        [DirectoryConflictKind::Alias; 112]
-    );
-}
-
-async fn twins_are_searched_in_turns_after_a_start_and_monthly(test_infra: TestInfra) {
-    let fixture = TestService::without_jobs(test_infra).await;
-    let clock = &fixture.test_infra.infra.clock;
-    let started_at = clock.now();
-    let earlier = Some(started_at - Duration::seconds(1));
-    fixture.add_directories(101, |it| it.twins_searched_at = earlier).await;
-    for (days, searched) in [(0, 100), (0, 1), (29, 0), (1, 100)] {
-        fixture.pass(Duration::days(days));
-        assert_eq!(search_twins(&fixture, started_at).await, searched);
-    }
+    assert_eq!(Vec::from_iter(left.iter().map(|row| &row.account_email)), [&account.email; 112]);
 }
 
 #[tokio::test]

@@ -1,56 +1,35 @@
-use api::{identity::v1::*, organisation::v1::UnusedUser};
-use kernel::Duration;
-use sea_orm::sea_query::Expr;
-use serde_json::json;
-use testkit::{TestInfra, race};
+//! The effect of a bound SCIM user on its account.
 
-use super::{BOB, Scene, conflicts::UUID, named, request};
-use crate::{
-    entity::user::Column,
-    testing::{OWNER, STAFF, reason},
-};
+use api::organisation::v1::UnusedUser;
+use kernel::Duration;
+use testkit::race;
+
+use super::*;
+use crate::{entity::user::Column, testing::OWNER};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
     a_provisioned_user_is_active_and_their_name_follows,
     users_are_unique_and_listed_in_the_order_of_creation,
-    scim_refuses_foreign_unproven_and_owner_accounts,
+    scim_refuses_foreign_addresses_and_the_platform_owner,
     #[long_on_postgres]
-    an_invited_account_is_adopted_and_not_swept_away,
+    neither_an_adopted_invitee_nor_a_waiting_user_is_swept_away,
     #[long_on_postgres]
-    an_adopted_account_keeps_its_password_and_address,
+    a_bound_account_is_renamed_at_once_and_keeps_its_password_until_it_leaves,
+    #[long_on_postgres]
+    an_adopted_passwordless_account_keeps_its_way_in_until_it_is_closed,
     #[long_on_postgres]
     the_address_follows_but_not_to_a_deleted_name,
-    at_a_dropped_domain_a_directory_only_deactivates,
+    a_record_fills_only_an_empty_language_and_time_zone,
+    #[long_on_postgres]
     each_cause_of_a_suspension_is_lifted_by_its_author,
-    #[long_on_postgres]
-    delete_keeps_the_account_and_erasure_removes_the_record,
-    #[long_on_postgres]
-    a_deleted_directory_leaves_its_deactivations_to_staff,
     #[long_on_postgres]
     the_time_of_a_deactivation_outlasts_it,
     #[long_on_postgres]
+    delete_keeps_the_account_and_erasure_removes_the_record,
+    #[long_on_postgres]
     only_a_lost_suspension_is_repeated_and_with_its_cause,
-    #[long_on_postgres]
-    a_reused_address_does_not_revive_a_deleted_user,
-    #[long_on_postgres]
-    a_reactivation_revives_no_password_and_serves_no_successor,
 );
-
-async fn suspend(scene: &Scene, id: &str) {
-    let request = SuspendUserRequest { id: id.to_owned() };
-    scene.fixture.manager().users().suspend_user(request).await.unwrap();
-}
-
-pub(super) async fn unlink(scene: &Scene, id: &str) {
-    let request = RemoveDirectoryIdentityRequest { user_id: id.to_owned() };
-    scene.fixture.manager().directories().remove_directory_identity(request).await.unwrap();
-}
-
-async fn resume(scene: &Scene, id: &str) -> String {
-    let request = ResumeUserRequest { id: id.to_owned() };
-    reason(scene.fixture.manager().users().resume_user(request).await)
-}
 
 async fn a_provisioned_user_is_active_and_their_name_follows(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
@@ -87,24 +66,24 @@ async fn users_are_unique_and_listed_in_the_order_of_creation(test_infra: TestIn
     let mut statuses = answers.await;
     statuses.sort_unstable();
     assert_eq!(statuses, [201, 409, 409]);
-    for (user_name, email, taken) in
-        [("BOB@staff.example", "eve@staff.example", "this userName."), ("eve", BOB, "this email")]
-    {
-        let body = json!({"userName": user_name, "emails": [{"value": email}]});
-        let (status, error) = scene.send("POST /Users", body).await;
-        assert_eq!((status, &error["scimType"]), (409, &json!("uniqueness")));
-        assert!(scene.detail().await.contains(taken));
-        assert_eq!(scene.conflict().await, scene.fixture.id_of(BOB).await);
-    }
-    let emails = json!([{"value": STAFF.0}]);
+    let emails = json!([{"value": NEW}]);
     let ada = json!({"userName": "ada", "externalId": "A1", "emails": emails, "active": false});
     let ada = scene.create(ada).await;
+    for (user_name, holder) in
+        [("BOB@staff.example", &scene.fixture.id_of(BOB).await), ("Ada", &ada)]
+    {
+        let body = json!({"userName": user_name, "emails": [{"value": RAY}]});
+        let (status, error) = scene.send("POST /Users", body).await;
+        assert_eq!((status, &error["scimType"]), (409, &json!("uniqueness")));
+        assert_eq!(scene.conflict().await, *holder);
+        assert!(!error.to_string().contains(holder), "only the platform owner is told");
+    }
 
     for (query, total) in [
         ("startIndex=2&count=1", 2),
         ("filter=userName+eq+%22ADA%22", 1),
         ("filter=externalId+eq+%22A1%22", 1),
-        ("filter=emails.value+eq+%22Ada@staff.example%22", 1),
+        ("filter=emails.value+eq+%22Byron@staff.example%22", 1),
         ("filter=active+eq+false", 1),
     ] {
         let found = scene.get(&format!("/Users?{query}")).await.1;
@@ -115,126 +94,123 @@ async fn users_are_unique_and_listed_in_the_order_of_creation(test_infra: TestIn
     assert_eq!((status.active_users, status.inactive_users), (1, 1));
 }
 
-async fn scim_refuses_foreign_unproven_and_owner_accounts(test_infra: TestInfra) {
+async fn scim_refuses_foreign_addresses_and_the_platform_owner(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     for foreign in ["bob@foreign.example", "bob@sub.staff.example", "bob"] {
         let (status, error) = scene.send("POST /Users", named(foreign)).await;
         assert_eq!((status, &error["scimType"]), (400, &json!("invalidValue")));
     }
     scene.set_domains(&["staff.example", "example.com"]).await;
-    assert_eq!(scene.send("POST /Users", named(OWNER.0)).await.0, 403);
+    assert_eq!(scene.post(named(OWNER.0)).await, 403);
     assert_eq!(scene.conflict().await, scene.fixture.id_of(OWNER.0).await);
-
-    let ada = scene.fixture.id_of(STAFF.0).await;
-    scene.store(&ada, Column::IsEmailUnverified, Expr::value(true)).await;
-    let (status, error) = scene.send("POST /Users", named(STAFF.0)).await;
-    assert_eq!((status, scene.conflict().await), (409, ada.clone()));
-    assert!(!error.to_string().contains(&ada), "only the platform owner is told");
-    scene.store(&ada, Column::IsEmailUnverified, Expr::value(false)).await;
-    scene.store(&ada, Column::FormerEmail, Expr::value("ada@old.example")).await;
-    assert_eq!(scene.send("POST /Users", named(STAFF.0)).await.0, 409);
     assert_eq!(scene.get("/Users").await.1["totalResults"], 0);
 }
 
-async fn an_invited_account_is_adopted_and_not_swept_away(test_infra: TestInfra) {
+async fn neither_an_adopted_invitee_nor_a_waiting_user_is_swept_away(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let id = scene.invite(BOB).await;
     assert_eq!(scene.create(named(BOB)).await, id);
-    let unused = UnusedUser { user_id: id.clone(), ..Default::default() };
-    scene.fixture.organisations().unused.insert(id.clone(), unused);
+    let waiting = scene.create(named(ADA)).await;
+    for user_id in [id.clone(), waiting.clone()] {
+        let unused = UnusedUser { user_id: user_id.clone(), ..Default::default() };
+        scene.fixture.organisations().unused.insert(user_id, unused);
+    }
     scene.fixture.pass(Duration::hours(2));
     let request = DisposeUnusedUsersRequest { dry_run: false };
     let swept = scene.fixture.manager().users().dispose_unused_users(request).await.unwrap();
     assert_eq!(swept.into_inner(), DisposeUnusedUsersResponse::default());
+    assert_eq!(scene.get(&format!("/Users/{waiting}")).await.0, 200);
     let bob = scene.user(&id).await;
     assert_eq!((bob.status(), bob.has_password), (UserStatus::Active, Some(false)));
 }
 
-async fn an_adopted_account_keeps_its_password_and_address(test_infra: TestInfra) {
+async fn a_bound_account_is_renamed_at_once_and_keeps_its_password_until_it_leaves(
+    test_infra: TestInfra,
+) {
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(STAFF.0)).await;
-    assert_eq!(id, scene.fixture.id_of(STAFF.0).await);
-    assert!(scene.detail().await.contains("adopted"));
-    for email in [BOB, "ada@foreign.example"] {
-        assert_eq!(scene.patch(&id, named(email)).await, 200);
-        assert!(scene.detail().await.contains("has a password"));
-    }
-    let tokens = scene.fixture.sign_in(STAFF).await.unwrap().tokens.unwrap();
+    let id = scene.adopt_ada(ANN).await;
+    scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;
+    assert_eq!(scene.patch(&id, named(BOB)).await, 200);
+    assert!(scene.changes(&id).await.contains(&"Email email reassigned_email".to_owned()));
+    let tokens = scene.fixture.sign_in((BOB, STAFF.1)).await.unwrap().tokens.unwrap();
 
     // A dispute is no obstacle to a deactivation.
     scene.store(&id, Column::FormerEmail, Expr::value("ada@old.example")).await;
     assert_eq!(scene.set_active(&id, false).await, 200);
-    let mut users = scene.fixture.caller(&tokens.access_token).users();
-    assert!(users.get_current_user(GetCurrentUserRequest::default()).await.is_err());
     assert_eq!(scene.set_active(&id, true).await, 200);
     let refresh = RefreshSessionRequest { refresh_token: tokens.refresh_token };
     let refreshed = scene.fixture.sessions().refresh_session(refresh).await;
     assert_eq!(reason(refreshed), "REFRESH_TOKEN_INVALID");
+    let back = scene.user(&id).await;
+    assert_eq!(back.status(), UserStatus::Active);
+    assert_eq!((back.has_password, &*back.recovery_email), (Some(false), ""));
+}
+
+async fn an_adopted_passwordless_account_keeps_its_way_in_until_it_is_closed(
+    test_infra: TestInfra,
+) {
+    let scene = Scene::set(test_infra).await;
+    scene.fixture.make_passwordless(ADA).await;
+    scene.fixture.give_linked_identity(ADA).await;
+    let id = scene.adopt_ada(ANN).await;
+    let reset = SendPasswordResetRequest { id: id.clone(), ..Default::default() };
+    let mut users = scene.fixture.manager().users();
+    users.send_password_reset(reset.clone()).await.unwrap();
+    assert!(scene.user(&id).await.is_passwordless());
+
+    assert_eq!(scene.set_active(&id, false).await, 200);
+    assert_eq!(scene.set_active(&id, true).await, 200);
+    assert_eq!(scene.fixture.linked_identity_count().await, 0);
+    assert!(!scene.user(&id).await.is_passwordless());
+    assert_eq!(reason(users.send_password_reset(reset).await), "DIRECTORY_REQUIRED");
 }
 
 async fn the_address_follows_but_not_to_a_deleted_name(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(BOB)).await;
+    let id = scene.employ(BOB, ANN, ANN).await;
     assert_eq!(scene.patch(&id, named("bob@foreign.example")).await, 400);
-    assert_eq!(scene.patch(&id, named(STAFF.0)).await, 409);
-    assert_eq!(scene.conflict().await, scene.fixture.id_of(STAFF.0).await);
+    scene.create(named(NEW)).await;
+    assert_eq!(scene.patch(&id, named(NEW)).await, 409);
     assert_eq!(scene.get(&format!("/Users/{id}")).await.1["userName"], BOB);
 
     let deleted = format!("{}{BOB}", "0f".repeat(16));
     assert_eq!(scene.patch(&id, named(&deleted)).await, 200);
-    scene.create(named("eve@staff.example")).await;
-    for user_name in [&*deleted, "bob@foreign.example", "ray@staff.example", "eve@staff.example"] {
-        assert_eq!(scene.patch(&id, json!({"userName": user_name, "active": false})).await, 200);
+    for user_name in [&*deleted, "bob@foreign.example", RAY, NEW] {
+        assert_eq!(scene.patch(&id, inactive(user_name)).await, 200);
         let bob = scene.user(&id).await;
         assert_eq!((&*bob.email, bob.status()), (BOB, UserStatus::Suspended), "{user_name}");
     }
 
-    scene.invite("ray@staff.example").await;
+    let invited = scene.invite(RAY).await;
     assert_eq!(scene.set_active(&id, true).await, 200);
-    assert_eq!(scene.user(&id).await.email, "ray@staff.example");
-    assert_eq!(scene.changes(&id).await[1..], ["Suspended", "Email email", "Resumed"]);
+    assert_eq!(scene.user(&id).await.email, RAY);
+    assert_eq!(scene.user(&invited).await.replaced_by_id, id);
 }
 
-async fn at_a_dropped_domain_a_directory_only_deactivates(test_infra: TestInfra) {
+async fn a_record_fills_only_an_empty_language_and_time_zone(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(BOB)).await;
-    let ada = scene.create(named(STAFF.0)).await;
-    let eve = scene.create(named("eve@staff.example")).await;
-    unlink(&scene, &eve).await;
-    assert_eq!(scene.user(&eve).await.provisioned_by_id, scene.directory.id);
-    scene.set_domains(&["new.example"]).await;
-    assert_eq!(scene.get(&format!("/Users/{id}")).await.0, 200);
-    assert_eq!(scene.patch(&id, named("bob@new.example")).await, 403);
-    for leaver in [&id, &ada] {
-        assert_eq!(scene.set_active(leaver, false).await, 200);
-        assert_eq!(scene.user(leaver).await.status(), UserStatus::Suspended);
+    let id = scene.create(json!({"userName": BOB, "locale": 7, "timezone": "Nowhere"})).await;
+    for (language, zone) in [("de-DE, en;q=0.7", "Europe/Berlin"), ("fr", "Europe/Paris")] {
+        assert_eq!(
+            scene.patch(&id, json!({"preferredLanguage": language, "timezone": zone})).await,
+            200
+        );
+        assert_eq!(scene.sso("b", BOB).await, id);
+        let bob = scene.user(&id).await;
+        assert_eq!((&*bob.locale.to_lowercase(), &*bob.time_zone), ("de-de", "Europe/Berlin"));
     }
-    unlink(&scene, &id).await;
-    assert_eq!(resume(&scene, &id).await, "OK");
-    assert_eq!(scene.set_active(&id, false).await, 200);
-    assert_eq!(scene.user(&id).await.status(), UserStatus::Active, "it is separated");
-
-    unlink(&scene, &eve).await;
-    assert_eq!(scene.user(&eve).await.provisioned_by_id, "");
-
-    let other = scene.other_directory("staff.example").await;
-    assert_eq!(scene.send_with(&other, "POST /Users", named(BOB)).await.0, 201);
-    let adopted = scene.user(&id).await;
-    assert_eq!(scene.delete(&id).await, 204);
-    assert_eq!(scene.user(&id).await, adopted);
-    assert_eq!(scene.changes(&id).await[1..], ["Suspended"]);
 }
 
 async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfra) {
     use SuspensionCause::{Administrator, Directory};
 
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(BOB)).await;
+    let id = scene.create(identified(BOB, ANN)).await;
     let orders = [[Administrator, Directory], [Directory, Administrator]];
     for (added, lifted) in orders.into_iter().flat_map(|first| orders.map(|then| (first, then))) {
         for cause in added {
             match cause {
-                Administrator => suspend(&scene, &id).await,
+                Administrator => scene.suspend(&id).await,
                 _ => assert_eq!(scene.set_active(&id, false).await, 200),
             }
         }
@@ -242,7 +218,7 @@ async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfr
         for cause in lifted {
             assert_eq!(Vec::from_iter(scene.user(&id).await.suspension_causes()), left);
             match cause {
-                Administrator => assert_eq!(resume(&scene, &id).await, "OK"),
+                Administrator => assert_eq!(scene.resume(&id).await, "OK"),
                 _ => assert_eq!(scene.set_active(&id, true).await, 200),
             }
             left.retain(|it| *it != cause);
@@ -253,7 +229,7 @@ async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfr
 
     scene.set_active(&id, false).await;
     assert_eq!(scene.detail().await, "The account was deactivated.");
-    assert_eq!(resume(&scene, &id).await, "DEACTIVATED_BY_DIRECTORY");
+    assert_eq!(scene.resume(&id).await, "DEACTIVATED_BY_DIRECTORY");
     // Usher 0.2.0 suspends without a cause.
     scene.store(&id, Column::SuspensionCauses, Expr::value(0)).await;
     scene.set_active(&id, false).await;
@@ -267,88 +243,29 @@ async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfr
 
 async fn the_time_of_a_deactivation_outlasts_it(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(BOB)).await;
-    suspend(&scene, &id).await;
+    let id = scene.create(identified(BOB, ANN)).await;
+    scene.suspend(&id).await;
     assert_eq!(scene.user(&id).await.deactivated_at, None);
     scene.set_active(&id, false).await;
     let deactivated = scene.user(&id).await;
-    resume(&scene, &id).await;
+    scene.resume(&id).await;
     scene.set_active(&id, true).await;
     assert_eq!(scene.user(&id).await.deactivated_at, deactivated.updated_at);
 }
 
 async fn delete_keeps_the_account_and_erasure_removes_the_record(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let id = scene.create(named(BOB)).await;
-    let unused = UnusedUser { user_id: id.clone(), ..Default::default() };
-    scene.fixture.organisations().unused.insert(id.clone(), unused);
+    let id = scene.adopt_ada(ANN).await;
+    scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;
     assert_eq!([scene.delete(&id).await, scene.delete(&id).await], [204, 404]);
-    let bob = scene.user(&id).await;
-    assert_eq!((&*bob.email, bob.status()), (BOB, UserStatus::Suspended));
-    assert_eq!(scene.create(named(BOB)).await, id);
-    assert_eq!(scene.user(&id).await.status(), UserStatus::Active);
-
-    let request = EraseUserRequest { id: id.clone(), ..Default::default() };
-    scene.fixture.manager().users().erase_user(request).await.unwrap();
-    assert_eq!(scene.get("/Users").await.1["totalResults"], 0);
-}
-
-async fn a_deleted_directory_leaves_its_deactivations_to_staff(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let bob = scene.create(json!({"userName": BOB, "active": false})).await;
-    let eve = scene
-        .create(json!({"userName": "eve@staff.example", "externalId": UUID, "active": false}))
-        .await;
-    let request = DeleteDirectoryRequest { id: scene.directory.id.clone() };
-    scene.owner.directories().delete_directory(request).await.unwrap();
-    assert_eq!(scene.get("/Users").await.0, 401);
-    assert_eq!(scene.user(&bob).await.provisioned_by_id, "");
-    assert_eq!(resume(&scene, &bob).await, "OK");
-
-    let successor = scene.other_directory("staff.example").await;
-    for (external_id, status) in [("hire", 409), (UUID, 201)] {
-        let sent = json!({"userName": "eve@staff.example", "externalId": external_id});
-        assert_eq!(scene.send_with(&successor, "POST /Users", sent).await.0, status);
-    }
-    assert_eq!(scene.user(&eve).await.status(), UserStatus::Suspended);
-}
-
-async fn a_reused_address_does_not_revive_a_deleted_user(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let ada = |external_id: &str| json!({"userName": STAFF.0, "externalId": external_id});
-    let stable = "00ub0oNGTSWTBKOLGLNR";
-    let id = scene.create(ada(stable)).await;
-    scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;
-    assert_eq!(scene.delete(&id).await, 204);
     let left = scene.user(&id).await;
+    assert_eq!((&*left.email, left.status()), (ADA, UserStatus::Suspended));
     assert_eq!((left.has_password, &*left.recovery_email), (Some(false), ""));
-    for another in [ada("2"), named(STAFF.0)] {
-        assert_eq!(scene.send("POST /Users", another).await.0, 409);
-        assert!(scene.detail().await.contains("resolve the conflict"));
-        assert_eq!(scene.conflict().await, id);
-    }
-    assert_eq!(scene.create(ada(stable)).await, id);
-    assert_eq!(scene.patch(&id, named(BOB)).await, 200);
-    assert!(scene.detail().await.contains("until it is linked"));
-    assert_eq!(scene.user(&id).await.email, STAFF.0, "another mailbox could take the account");
-}
+    assert_eq!(scene.create(identified(ADA, ANN)).await, id);
+    assert!(!scene.is_suspended(&id).await);
 
-async fn a_reactivation_revives_no_password_and_serves_no_successor(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let id = scene.create(json!({"userName": STAFF.0, "externalId": "1"})).await;
-    scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;
-    scene.set_active(&id, false).await;
-    assert_eq!(scene.patch(&id, json!({"externalId": "2", "active": true})).await, 409);
-    assert_eq!(scene.patch(&id, json!({"externalId": "2"})).await, 200);
-    assert_eq!(scene.set_active(&id, true).await, 409);
-    assert_eq!(scene.user(&id).await.status(), UserStatus::Suspended);
-
-    assert_eq!(scene.patch(&id, json!({"externalId": "1", "active": true})).await, 200);
-    assert!(scene.detail().await.contains("without its password"));
-    let back = scene.user(&id).await;
-    assert_eq!(back.status(), UserStatus::Active);
-    assert_eq!((back.has_password, &*back.recovery_email), (Some(false), ""));
-    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+    scene.erase(&id).await;
+    assert_eq!(scene.get("/Users").await.1["totalResults"], 0);
 }
 
 async fn only_a_lost_suspension_is_repeated_and_with_its_cause(test_infra: TestInfra) {
@@ -364,10 +281,10 @@ async fn only_a_lost_suspension_is_repeated_and_with_its_cause(test_infra: TestI
         Vec::from_iter(answer.unwrap().into_inner().user.unwrap().suspension_causes())
     };
     let bob = scene.create(named(BOB)).await;
-    let ada = scene.fixture.id_of(STAFF.0).await;
+    let ada = scene.ada.clone();
     let directory = &scene.directory.id;
-    suspend(&scene, &bob).await;
-    resume(&scene, &bob).await;
+    scene.suspend(&bob).await;
+    scene.resume(&bob).await;
     assert_eq!(repeat(&bob, scene.user(&bob).await.suspended_at, directory).await, []);
 
     // The clock of the lost primary was ahead.
@@ -376,6 +293,6 @@ async fn only_a_lost_suspension_is_repeated_and_with_its_cause(test_infra: TestI
     assert_eq!(repeat(&scene.fixture.id_of(OWNER.0).await, later, "").await, []);
     assert_eq!(repeat(&bob, later, directory).await, [SuspensionCause::Directory]);
     assert_eq!(repeat(&ada, later, directory).await, [SuspensionCause::Administrator]);
-    resume(&scene, &ada).await;
+    scene.resume(&ada).await;
     assert_eq!(repeat(&ada, later, directory).await, []);
 }

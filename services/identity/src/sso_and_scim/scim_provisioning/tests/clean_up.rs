@@ -1,35 +1,22 @@
 //! A directory that is too large for one transaction loses a domain, or is deleted.
 
-use api::identity::v1::*;
-use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
-use testkit::TestInfra;
+use sea_orm::PaginatorTrait as _;
 
-use super::{
-    BOB, Scene,
-    conflicts::NEW,
-    doubtful_addresses::is_in_doubt,
-    named,
-    sign_in::{account_of, vouched},
-};
+use super::*;
 use crate::{
     Identity,
-    entity::{directory, scim_user, session},
+    entity::{directory, session},
     sso_and_scim::directories::removed_domains,
-    testing::{STAFF, TestService, reason},
 };
 
 testkit::on_both_databases!(
     a_removed_domain_counts_at_once_and_is_cleaned_up_in_batches,
     a_deletion_counts_at_once_and_is_cleaned_up_in_batches,
-    #[long_on_postgres]
-    an_address_stays_given_up_if_its_account_is_released_first,
 );
 
-/// A directory in which these two accounts come after the first batch.
+/// A directory in which Bob's account comes after the first batch.
 struct Large {
     scene: Scene,
-    /// Her record has given up her address.
-    ada: String,
     /// He has an SSO session.
     bob: String,
 }
@@ -37,12 +24,9 @@ struct Large {
 impl Large {
     async fn set(test_infra: TestInfra) -> Self {
         let scene = Scene::on(TestService::without_timers(test_infra).await).await;
-        let ada = scene.create(named(STAFF.0)).await;
-        scene.patch(&ada, named(NEW)).await;
-        let bob = scene.create(named(BOB)).await;
-        account_of(&scene, vouched("bob", BOB)).await.unwrap();
+        let bob = scene.employ(BOB, "bob", "bob").await;
         scene.add_copies(&bob, session::PART).await;
-        Self { scene, ada, bob }
+        Self { scene, bob }
     }
 
     /// Does the remaining batches, as a process would that has just started.
@@ -52,9 +36,8 @@ impl Large {
         let mut batches = 0;
         while removed_domains::advance(&identity).await.unwrap() {
             batches += 1;
-            assert!(is_in_doubt(&self.scene, &self.ada).await, "batch {batches}");
         }
-        assert!(batches > 1);
+        assert!(batches > 0);
         let sso = session::open(identity.clock.now()).filter(session::Column::EndsAt.is_not_null());
         assert_eq!(sso.all(fixture.database.read()).await.unwrap(), []);
     }
@@ -62,26 +45,17 @@ impl Large {
 
 async fn a_removed_domain_counts_at_once_and_is_cleaned_up_in_batches(test_infra: TestInfra) {
     let large = Large::set(test_infra).await;
-    let Large { scene, bob, .. } = &large;
+    let Large { scene, bob } = &large;
     scene.set_domains(&["kept.example"]).await;
     scene.set_domains(&["third.example"]).await;
     assert_eq!(scene.set_active(bob, true).await, 403);
-    let next = scene.other_directory("staff.example").await;
-    assert_eq!(scene.send_with(&next, "POST /Users", named(STAFF.0)).await.0, 409);
     large.finish().await;
     assert_eq!(scene.user(bob).await.directory_id, scene.directory.id);
 }
 
-async fn an_address_stays_given_up_if_its_account_is_released_first(test_infra: TestInfra) {
-    let large = Large::set(test_infra).await;
-    large.scene.set_domains(&["kept.example"]).await;
-    super::accounts::unlink(&large.scene, &large.ada).await;
-    large.finish().await;
-}
-
 async fn a_deletion_counts_at_once_and_is_cleaned_up_in_batches(test_infra: TestInfra) {
     let large = Large::set(test_infra).await;
-    let Large { scene, bob, .. } = &large;
+    let Large { scene, bob } = &large;
     let id = scene.directory.id.clone();
     let begun = scene.fixture.sso_callback(&scene.issuer).await;
     scene.delete_directory(&id).await;

@@ -18,10 +18,6 @@ fn group_of(ids: &[&String]) -> Value {
     json!({"displayName": "Staff", "members": members})
 }
 
-fn members(scene: &Scene) -> Vec<String> {
-    scene.fixture.organisations().groups[0].member_ids.clone()
-}
-
 async fn only_users_of_the_directory_join_its_groups(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     scene.set_domains(&["staff.example", "old.example"]).await;
@@ -39,7 +35,7 @@ async fn only_users_of_the_directory_join_its_groups(test_infra: TestInfra) {
     body["padding"] = "x".repeat(scene.fixture.test_infra.infra.settings.message_bytes).into();
     let (status, group) = scene.send("POST /Groups", body).await;
     assert_eq!((status, &group["members"][0]["value"]), (201, &json!(stays)));
-    assert_eq!(members(&scene), [stays.as_str()]);
+    assert_eq!(scene.members(), [stays.as_str()]);
     assert!(scene.detail().await.contains("skipped"));
     let path = format!("/Groups/{}", group["id"].as_str().unwrap());
     assert_eq!(scene.send_with(&other, &format!("GET {path}"), Value::Null).await.0, 404);
@@ -47,14 +43,14 @@ async fn only_users_of_the_directory_join_its_groups(test_infra: TestInfra) {
     scene.set_domains(&["staff.example"]).await;
     let (status, group) = scene.send(&format!("PUT {path}"), group_of(&[&stays, &late])).await;
     assert_eq!((status, &group["members"][0]["value"]), (200, &json!(stays)));
-    assert_eq!(members(&scene), [stays.as_str()]);
+    assert_eq!(scene.members(), [stays.as_str()]);
 
     let patch = json!({"Operations": [
         {"op": "Add", "path": "members", "value": [{"value": bob}, {"value": late}]},
         {"op": "Remove", "path": "members", "value": [{"value": stays}]},
     ]});
     assert_eq!(scene.send(&format!("PATCH {path}"), patch).await.0, 204);
-    assert_eq!(members(&scene), [bob.as_str()]);
+    assert_eq!(scene.members(), [bob.as_str()]);
 
     let renamed = json!({"displayName": "Taken", "members": []});
     assert_eq!(scene.send(&format!("PUT {path}"), renamed).await.0, 200);
@@ -85,5 +81,5 @@ async fn errors_of_the_organisation_service_become_scim_errors(test_infra: TestI
     assert_eq!(scene.user(&bob).await.status(), UserStatus::Suspended, "that did not wait");
     scene.fixture.organisations().group_failure = None;
     assert_eq!(scene.delete(&bob).await, 204);
-    assert!(members(&scene).is_empty());
+    assert!(scene.members().is_empty());
 }

@@ -1,70 +1,96 @@
-//! 0.5.0 changes the tables, during an upgrade or after a rollback.
+//! Earlier releases run beside this one, or have changed the tables after a rollback.
 
-use api::identity::v1::ConflictDecision::NewIdentifiers;
-use sea_orm::{EntityTrait as _, IntoActiveModel as _, sea_query::Expr};
-use serde_json::json;
-use testkit::TestInfra;
-
-use super::{
-    BOB, Scene,
-    conflicts::{NEW, user},
-    identifiers::okta,
-    sign_in::{account_of, vouched},
-    subjects::{ALAN, ANN},
-};
-use crate::{
-    entity::{
-        scim_user::{self, exact_hash},
-        user::Column,
-    },
-    testing::STAFF,
+use super::*;
+use crate::entity::{
+    scim_user::exact_hash,
+    user::{Cause, Column},
 };
 
 testkit::on_both_databases!(
-    the_decision_of_the_last_release_replaces_the_external_id,
     #[long_on_postgres]
-    a_deactivation_by_the_last_release_does_not_rebind,
-    new_links_and_records_of_the_last_release_are_not_replaceable,
+    a_deactivation_by_an_earlier_release_does_not_rebind,
+    #[long_on_postgres]
+    an_address_as_subject_ends_after_a_rename_by_the_last_release,
+    the_end_of_a_link_revives_no_passkey,
+    an_older_release_leaves_no_way_in_for_an_intruder_or_a_leaver,
 );
 
-async fn the_decision_of_the_last_release_replaces_the_external_id(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let ann = scene.create(user(BOB, ANN)).await;
-    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 409);
-    // 0.5.0 clears the identifier with the decision, and deletes the decision with the provider's next request.
-    scene.execute("UPDATE directory_conflicts SET is_same_person = true, claimant_id = ''").await;
-    scene.execute("DELETE FROM directory_conflicts").await;
-    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 200);
-    assert_eq!(scene.patch(&ann, user(BOB, ANN)).await, 409);
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn no_active_user_starts_to_wait_while_the_last_release_runs() {
+    let scene = Scene::set(TestInfra::postgres().await).await;
+    let set_heartbeat = async |age: u32| {
+        let time = format!("extract(epoch FROM now())::bigint - {age}");
+        scene.execute(&format!("SELECT setval('heartbeat_0_6', {time})")).await;
+    };
+    let bob = scene.employ(BOB, "bob", "b").await;
+    set_heartbeat(0).await;
+    let refused = scene.answer(request(&scene.token, "POST /Users", &named(ADA))).await;
+    assert_eq!(refused.status, 503);
+    assert!(refused.retry_after_seconds > 0);
+    assert_eq!(scene.get("/Users").await.1["totalResults"], 1);
+    scene.employ(RAY, "ray", "r").await;
+
+    let leaver = scene.create(inactive(ADA)).await;
+    assert_eq!(scene.set_active(&bob, false).await, 200);
+    for (user, account) in [(&leaver, &scene.ada), (&bob, &bob)] {
+        assert!(scene.is_suspended(account).await);
+        assert_eq!(scene.set_active(user, true).await, 503);
+    }
+    set_heartbeat(61).await;
+    assert_eq!(scene.set_active(&leaver, true).await, 200);
 }
 
-async fn a_deactivation_by_the_last_release_does_not_rebind(test_infra: TestInfra) {
+async fn a_deactivation_by_an_earlier_release_does_not_rebind(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let ann = scene.create(user(BOB, ANN)).await;
+    let ann = scene.employ(BOB, ANN, "ann").await;
     assert_eq!(scene.patch(&ann, json!({"externalId": ALAN, "active": false})).await, 200);
     scene.store(&ann, Column::LeaverExternalIdHash, Expr::value(exact_hash(ALAN))).await;
-    assert_eq!(scene.set_active(&ann, true).await, 409);
-    assert_eq!(scene.post(&user(BOB, ALAN)).await, 409);
-    assert_eq!(scene.patch(&ann, json!({"externalId": ANN, "active": true})).await, 200);
+    assert_eq!(scene.set_active(&ann, true).await, 200);
+    assert!(scene.is_suspended(&ann).await);
 }
 
-async fn new_links_and_records_of_the_last_release_are_not_replaceable(test_infra: TestInfra) {
+async fn an_address_as_subject_ends_after_a_rename_by_the_last_release(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let ada = scene.employ(STAFF.0, &okta(1), &okta(1)).await;
-    let linked = scene.employ(NEW, "byron", "before").await;
-    let bob = scene.create(user(BOB, &okta(2))).await;
-    assert_eq!(scene.patch(&ada, user(STAFF.0, &okta(11))).await, 409);
-    assert_eq!(scene.resolve(NewIdentifiers).await, "OK");
+    scene.execute("UPDATE directories SET refuses_address_subjects = false").await;
+    let ann = scene.employ(BOB, ANN, BOB).await;
+    scene.patch(&ann, named(NEW)).await;
+    scene.store(&ann, Column::DirectorySubject, Expr::value(BOB)).await;
+    let alan = scene.create(identified(BOB, ALAN)).await;
+    assert_eq!(scene.sso(BOB, BOB).await, alan);
+}
 
-    // Neither statement has the directory's new generation.
-    scene.store(&linked, Column::DirectorySubject, Expr::value("after")).await;
-    let database = scene.fixture.database.write();
-    let key = (bob.parse().unwrap(), scene.directory.id.parse().unwrap());
-    let row = scim_user::Entity::find_by_id(key).one(database).await.unwrap().unwrap();
-    scim_user::Entity::delete_by_id(key).exec(database).await.unwrap();
-    let insert = scim_user::Entity::insert(row.into_active_model());
-    insert.exec_without_returning(database).await.unwrap();
-    for email in [NEW, BOB] {
-        assert_eq!(account_of(&scene, vouched(ALAN, email)).await, None, "{email}");
+async fn the_end_of_a_link_revives_no_passkey(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.fixture.make_passwordless(ADA).await;
+    let id = scene.adopt_ada(ANN).await;
+    // Usher 0.4.0 links the account after a rollback.
+    let directory = kernel::parse_id(&scene.directory.id).unwrap();
+    scene.store(&id, Column::DirectorySubject, Expr::value("ada")).await;
+    scene.store(&id, Column::DirectoryId, Expr::value(directory)).await;
+    assert_eq!(scene.user(&id).await.password_since, None);
+    scene.unlink(&id).await;
+    assert!(!scene.user(&id).await.is_passwordless());
+}
+
+async fn an_older_release_leaves_no_way_in_for_an_intruder_or_a_leaver(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let id = scene.adopt_ada(ANN).await;
+    fixture.give_linked_identity(ADA).await;
+    // Usher 0.4.0 resets the password.
+    let later = fixture.test_infra.infra.clock.now() + kernel::Duration::seconds(1);
+    scene.store(&id, Column::PasswordChangedAt, Expr::value(later)).await;
+    assert_eq!(fixture.linked_identity_count().await, 0);
+
+    // It suspends and reactivates the account.
+    fixture.make_passwordless(ADA).await;
+    fixture.give_linked_identity(ADA).await;
+    for (cause, keeps_them) in [(Cause::Administrator, true), (Cause::Directory, false)] {
+        for causes in [cause as i32, 0] {
+            scene.store(&id, Column::SuspensionCauses, Expr::value(causes)).await;
+        }
+        assert_eq!(fixture.linked_identity_count().await, u64::from(keeps_them));
+        assert_eq!(scene.user(&id).await.is_passwordless(), keeps_them);
     }
 }

@@ -24,7 +24,7 @@ fn bob() -> Value {
 }
 
 async fn sign_in(scene: &Scene, email: &str, given_name: &str, family_name: &str) -> User {
-    let claims = json!({"sub": email, "email": email, "email_verified": true,
+    let claims = json!({"sub": email.replace('@', " at "), "email": email, "email_verified": true,
         "given_name": given_name, "family_name": family_name});
     let user = scene.fixture.sign_in_at(&scene.issuer, claims).await.user.unwrap();
     scene.user(&user.id).await

@@ -1,12 +1,9 @@
 //! Changes that are repeated after a restore.
 
-use kernel::{Duration, Uuid};
+use kernel::Duration;
 
 use super::*;
-use crate::{
-    Replay,
-    testing::{OWNER, STAFF, reason},
-};
+use crate::{Replay, testing::OWNER};
 
 testkit::on_both_databases!(each_lost_change_is_repeated_once);
 
@@ -16,7 +13,7 @@ async fn each_lost_change_is_repeated_once(test_infra: TestInfra) {
     let infra = &fixture.test_infra.infra;
     let directory: Uuid = scene.directory.id.parse().unwrap();
     let ada: Uuid = fixture.id_of(STAFF.0).await.parse().unwrap();
-    let bob_id = scene.create(named(BOB)).await;
+    let bob_id = scene.create(identified(BOB, ANN)).await;
     let bob: Uuid = bob_id.parse().unwrap();
     let request = CreateServiceAccountRequest {
         name: "robot".to_owned(),

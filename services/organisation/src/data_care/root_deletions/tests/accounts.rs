@@ -138,7 +138,8 @@ async fn invitees_who_never_enrolled_go_without_an_email(test_infra: TestInfra) 
     let stored = orphaned_account::Entity::find().count(fixture.service.database.read());
     assert_eq!(stored.await.unwrap(), 1, "invitees are stored only when the deletion is due");
 
-    let request = FindUnusedUsersRequest { user_ids: vec![revoked.invitee_id.clone()] };
+    let request =
+        FindUnusedUsersRequest { user_ids: vec![revoked.invitee_id.clone()], ..Default::default() };
     let mut identity = fixture.account("identity", "users.dispose").memberships();
     let unused = identity.find_unused_users(request).await.unwrap().into_inner().users;
     assert!(unused[0].informed_at.is_some(), "no email says that the registration has expired");

@@ -62,22 +62,6 @@ pub(crate) async fn of_person(
     Ok(of_rows(connection, rows, now).await?.remove(&user).unwrap_or_default())
 }
 
-/// Returns true if one of a person's organisations requires SSO.
-///
-/// A membership that is suspended or begins later counts too, because nothing checks the address when it becomes active.
-pub(crate) async fn is_sso_required_of(
-    connection: &db::Connection,
-    user: Uuid,
-    now: Time,
-) -> Result<bool, DbErr> {
-    use membership::Column::{ExpiresAt, SubjectId};
-    let rows = membership_demand_rows()
-        .filter(SubjectId.eq(user))
-        .filter(ExpiresAt.is_null().or(ExpiresAt.gt(now)));
-    let people = collect(connection, rows.into_model().all(connection).await?, now).await?;
-    Ok(people.values().any(|demands| demands.any(SignInPolicy::refuses_password_accounts)))
-}
-
 /// Selects the rows for [`of_rows`]. The first column of `keys` has the people.
 pub(crate) fn select_demands(keys: TableRef, now: Time) -> SelectStatement {
     let mut rows = membership_demand_rows().filter(membership::is_active(now)).into_query();

@@ -105,7 +105,8 @@ async fn an_unanswered_invitation_takes_no_use_and_gets_no_further_email(test_in
 
     scene.pass(Duration::days(3)).await;
     // The person counts as informed, so the removal of their unused account sends no email.
-    let request = FindUnusedUsersRequest { user_ids: vec![typo.invitee_id.clone()] };
+    let request =
+        FindUnusedUsersRequest { user_ids: vec![typo.invitee_id.clone()], ..Default::default() };
     let mut identity = scene.fixture.account("identity", "users.dispose").memberships();
     let unused = identity.find_unused_users(request).await.unwrap().into_inner().users;
     assert!(unused[0].informed_at.is_some());

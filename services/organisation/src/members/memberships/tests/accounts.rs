@@ -86,7 +86,7 @@ async fn only_users_who_are_not_used_anywhere_are_found(test_infra: TestInfra) {
     let request = RevokeInvitationRequest { id: revoked, ..Default::default() };
     owner.invitations().revoke_invitation(request).await.unwrap();
     let find = async |scopes: &str, ids: Vec<String>| {
-        let request = FindUnusedUsersRequest { user_ids: ids };
+        let request = FindUnusedUsersRequest { user_ids: ids, ..Default::default() };
         fixture.account("identity", scopes).memberships().find_unused_users(request).await
     };
     let stranger = Uuid::from_u128(7).to_string();
@@ -117,7 +117,7 @@ async fn invite_and_expire(fixture: &TestService) -> (Uuid, String) {
 }
 
 async fn find_unused(fixture: &TestService, user: &str) -> Option<UnusedUser> {
-    let request = FindUnusedUsersRequest { user_ids: vec![user.to_owned()] };
+    let request = FindUnusedUsersRequest { user_ids: vec![user.to_owned()], ..Default::default() };
     let mut identity = fixture.account("identity", "users.dispose").memberships();
     identity.find_unused_users(request).await.unwrap().into_inner().users.pop()
 }

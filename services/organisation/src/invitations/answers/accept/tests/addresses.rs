@@ -1,8 +1,7 @@
 //! Invitees whose address has changed, or may be somebody else's.
 
 use api::organisation::v1::{
-    ApproveAccessRequestRequest, DeclineInvitationRequest, GetSignInPolicyRequest,
-    ListOwnInvitationsRequest,
+    ApproveAccessRequestRequest, DeclineInvitationRequest, ListOwnInvitationsRequest,
 };
 use kernel::Sealed;
 
@@ -19,7 +18,8 @@ testkit::on_both_databases!(
     an_account_that_cannot_be_read_accepts_nothing,
     #[long_on_postgres]
     require_sso_checks_the_present_address_at_acceptance_and_approval,
-    require_sso_binds_the_address_while_the_membership_lasts,
+    a_work_address_counts_after_an_sso_sign_in_since_the_last_email,
+    an_invitation_ends_when_its_account_leaves_a_work_address,
     #[long_on_postgres]
     the_own_list_lacks_an_invitation_to_a_former_address,
 );
@@ -51,7 +51,7 @@ async fn only_the_link_answers_for_a_former_or_doubtful_address(test_infra: Test
         let id = invite(&owner, &root, email, &["admin"]).await.unwrap().id;
         match is_renamed {
             true => fixture.change_address(&invitee, HOME),
-            false => fixture.give_up_address(email),
+            false => fixture.set_work_address(email, None),
         }
         assert_eq!(reason(accept(&invitee, &id).await), "INVITEE_REQUIRED");
         assert_eq!(reason(decline(&invitee, &id).await), "INVITEE_REQUIRED");
@@ -128,29 +128,36 @@ async fn require_sso_checks_the_present_address_at_acceptance_and_approval(test_
     }
 }
 
-async fn require_sso_binds_the_address_while_the_membership_lasts(test_infra: TestInfra) {
+async fn a_work_address_counts_after_an_sso_sign_in_since_the_last_email(test_infra: TestInfra) {
     let fixture = with_directory(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    let child = fixture.organisation(&owner, "Child", &root).await;
-    policy(&fixture, &root, |row| row.password_accounts = 2).await;
     let ada = fixture.person(WORK);
-    let may_leave = async || {
-        let request = GetSignInPolicyRequest {
-            user_id: ada.id.to_string(),
-            show_may_leave_directory: true,
-            ..Default::default()
-        };
-        let mut client = fixture.account("identity", "clients.read").memberships();
-        client.get_sign_in_policy(request).await.unwrap().into_inner().may_leave_directory
+    let sign_in = || {
+        fixture.pass(Duration::seconds(1));
+        fixture.set_work_address(WORK, Some(fixture.now()));
+        fixture.pass(Duration::seconds(1));
     };
-    let offered = invite_with(&owner, &child, WORK, |request| {
-        request.membership_valid_from = Some(api::timestamp(fixture.now() + Duration::minutes(1)));
-        request.membership_expires_at = Some(api::timestamp(fixture.now() + Duration::minutes(2)));
-    });
-    let id = offered.await.unwrap().id;
-    assert!(may_leave().await);
+    sign_in();
+    let id = invite(&owner, &root, WORK, &["admin"]).await.unwrap().id;
+    assert_eq!(reason(accept(&ada, &id).await), "INVITEE_REQUIRED");
+    sign_in();
+    reissue(&owner, &id).await.unwrap();
+    assert_eq!(reason(accept(&ada, &id).await), "INVITEE_REQUIRED", "it may be for a successor");
+    sign_in();
     accept(&ada, &id).await.unwrap();
-    assert!(!may_leave().await, "the membership begins later");
-    fixture.pass(Duration::minutes(2));
-    assert!(may_leave().await);
+}
+
+async fn an_invitation_ends_when_its_account_leaves_a_work_address(test_infra: TestInfra) {
+    use api::identity::v1::UserChange;
+    let fixture = with_directory(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.person(WORK);
+    fixture.report_account(&ada, ada.id, UserChange::Updated).await;
+    let id = invite(&owner, &root, WORK, &["admin"]).await.unwrap().id;
+    fixture.change_address(&ada, "lovelace@staff.example");
+    // Until the event arrives, a resend would give the invitation to the next reader of the mailbox.
+    assert_eq!(reason(reissue(&owner, &id).await), "INVITATION_REVOKED");
+    // Like those of 0.6.0, this event does not say that the address may pass on.
+    fixture.report_account(&ada, ada.id, UserChange::Email).await;
+    assert_eq!(get(&owner, &id).await.state(), InvitationState::Revoked);
 }

@@ -1,0 +1,91 @@
+//! A vouch is the platform owner's word that an account belongs to a person of a directory. It is a decided conflict.
+//!
+//! It names one claimant, or else whoever comes with the account's address. The first binding uses it up.
+
+use api::identity::v1::DirectoryConflictKind as Kind;
+use db::{Connection, Transaction};
+use kernel::{Clock, Duration, Time};
+use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
+
+use super::{Claimant, Column, Entity, Model};
+use crate::entity::{domain_claim, scim_user::exact_hash, user};
+
+/// Time for which a vouch, or *Same person*, opens an account.
+pub(crate) const VOUCH_LIFETIME: Duration = Duration::days(14);
+
+/// Returns the hash of a vouch for whoever has an address, in SSO or in SCIM.
+pub(crate) fn address_hash(is_sso: bool, email: &str) -> Vec<u8> {
+    exact_hash(&format!("address {is_sso} {email}"))
+}
+
+/// Returns the hashes under which a person's conflicts and vouches are stored. An inactive user has no address.
+pub(super) fn hashes(claimant: &Claimant) -> Vec<Vec<u8>> {
+    let by_address = address_hash(claimant.is_sso(), &claimant.email);
+    [claimant.hash()].into_iter().chain(claimant.is_active.then_some(by_address)).collect()
+}
+
+/// Selects the vouches of a directory that still count.
+pub(crate) fn valid(directory: Uuid, now: Time) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::DirectoryId.eq(directory))
+        .filter(Column::IsSamePerson.eq(true))
+        .filter(Column::AttemptedAt.gt(now - VOUCH_LIFETIME))
+}
+
+/// Returns the account for which the platform owner has vouched that it is this person's.
+pub(crate) async fn find_account(
+    connection: &Connection,
+    claimant: &Claimant,
+    now: Time,
+) -> Result<Option<user::Model>, DbErr> {
+    let own = valid(claimant.directory, now).filter(Column::ClaimantHash.is_in(hashes(claimant)));
+    for vouch in own.order_by_desc(Column::AttemptedAt).all(connection).await? {
+        if let Some(account) = user::Entity::find_by_id(vouch.account_id).one(connection).await?
+            && (vouch.claimant_hash == claimant.hash() || account.email == claimant.email)
+            && domain_claim::may_act(connection, claimant.directory, &account).await?
+        {
+            return Ok(Some(account));
+        }
+    }
+    Ok(None)
+}
+
+/// Stores a vouch, in place of the conflict with the same hash.
+pub(crate) async fn store(
+    tx: &Transaction,
+    clock: &Clock,
+    directory_id: Uuid,
+    account_id: Uuid,
+    claimant_hash: Vec<u8>,
+) -> Result<(), DbErr> {
+    // An update would fire the trigger `replace_external_id`, with which 0.6.0 follows a decision.
+    Entity::delete_many()
+        .filter(Column::DirectoryId.eq(directory_id))
+        .filter(Column::ClaimantHash.eq(claimant_hash.clone()))
+        .filter(Column::AccountId.eq(account_id))
+        .exec(&**tx)
+        .await?;
+    let vouch = Model {
+        id: clock.new_id(),
+        directory_id,
+        account_id,
+        claimant_hash,
+        kind: Kind::Successor.into(),
+        is_sso: false,
+        claimant_name: String::new(),
+        claimant_email: String::new(),
+        claimant_id: String::new(),
+        is_claimant_active: true,
+        account_email: String::new(),
+        own_account_id: None,
+        is_same_person: Some(true),
+        attempted_at: clock.now(),
+    };
+    Entity::insert(vouch.into_active_model()).exec_without_returning(&**tx).await.map(drop)
+}
+
+/// Deletes all vouches for an account.
+pub(crate) async fn withdraw(tx: &Transaction, account: Uuid) -> Result<(), DbErr> {
+    let vouches = Entity::delete_many().filter(Column::IsSamePerson.is_not_null());
+    vouches.filter(Column::AccountId.eq(account)).exec(&**tx).await.map(drop)
+}

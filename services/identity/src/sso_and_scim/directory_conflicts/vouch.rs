@@ -1,0 +1,89 @@
+use api::identity::v1::{VouchForAccountsRequest, VouchForAccountsResponse};
+use kernel::{Fields, Uuid, parse_id};
+use service::{Caller, batch};
+
+use super::{changes::Change, claims::Claims};
+use crate::{
+    Identity,
+    entity::{directory, directory_conflict::vouches::address_hash, directory_domain},
+    error::Error,
+    foundation::permissions::require_owner,
+    sso_and_scim::scim_provisioning::waiting_users,
+};
+
+/// Opens accounts to the people who want them, or else to their addresses. Only the platform owner may do this.
+///
+/// Each account has its own transaction, and a repeated call skips those that are done.
+///
+/// Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+pub(crate) async fn vouch(
+    identity: &Identity,
+    caller: &Caller,
+    request: VouchForAccountsRequest,
+) -> Result<VouchForAccountsResponse, Error> {
+    let VouchForAccountsRequest { directory_id, vouches } = request;
+    batch::require_at_most(&vouches, batch::MAX_REQUESTS)?;
+    let mut fields = Fields::default();
+    let directory = fields.read("directory_id", parse_id(&directory_id));
+    let ids = vouches.iter().enumerate();
+    let ids = ids
+        .map(|(index, it)| fields.read(format!("vouches[{index}].user_id"), parse_id(&it.user_id)));
+    let ids = Vec::from_iter(ids.flatten());
+    let (Some(directory), []) = (directory, fields.violations()) else {
+        return Err(Error::Invalid(fields));
+    };
+    require_owner(identity, caller).await?;
+    let found = directory::by_id(directory).one(identity.database.read()).await?;
+    found.ok_or(Error::DirectoryNotFound)?;
+
+    let mut skipped_user_ids = Vec::new();
+    for (id, wanted) in ids.into_iter().zip(vouches) {
+        if !open(identity, caller, directory, id, &wanted.etag).await? {
+            skipped_user_ids.push(wanted.user_id);
+        }
+    }
+    Ok(VouchForAccountsResponse { skipped_user_ids })
+}
+
+/// Returns false if the account or its claims are not as they were listed, or if several people want it.
+async fn open(
+    identity: &Identity,
+    caller: &Caller,
+    directory: Uuid,
+    id: Uuid,
+    etag: &str,
+) -> Result<bool, Error> {
+    let tx = identity.database.begin().await?;
+    let Some(mut change) = Change::lock(identity, &tx, caller, directory, id).await? else {
+        return Ok(false);
+    };
+    let domains = directory_domain::of(&tx, directory).await?;
+    let claims = Claims::read(&tx, directory, &domains, vec![change.account.clone()]).await?.pop();
+    let claims = claims.filter(|claims| claims.etag() == etag && !claims.is_contested(directory));
+    let Some(Claims { account, sign_ins, users }) = claims else { return Ok(false) };
+    let user = users.first();
+    if let Some(sign_in) = sign_ins.first() {
+        change.vouch_for_subject(sign_in.hash()).await?;
+    }
+    match (user, sign_ins.is_empty()) {
+        (Some((_, user)), has_no_sign_in) => {
+            change.vouch(user.hash()).await?;
+            if has_no_sign_in {
+                change.admit_user(&user.id, &user.email).await?;
+            }
+        }
+        (None, true) => {
+            change.vouch(address_hash(true, &account.email)).await?;
+            change.vouch(address_hash(false, &account.email)).await?;
+        }
+        // The sign-in binds the user that SCIM sends for the person.
+        (None, false) => {}
+    }
+    let ended = change.finish().await?;
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+    if let Some((user, _)) = user {
+        waiting_users::match_user(identity, directory, *user).await?;
+    }
+    Ok(true)
+}
