@@ -306,7 +306,7 @@ async fn a_decision_leads_to_the_next_step() {
 }
 
 #[tokio::test]
-async fn the_service_chooses_whether_ids_must_be_equal_until_the_box_is_changed() {
+async fn the_default_for_equal_ids_holds_until_the_box_is_changed() {
     let double = owner().await;
     let new = format!("{LIST}/new");
     open(&double, &new).await.does_not_say("requires_equal_ids");

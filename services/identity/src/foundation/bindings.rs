@@ -111,7 +111,8 @@ impl Candidate {
 
     /// Returns the address to which SCIM has renamed the account's bound user, if the account has another one.
     pub(crate) fn new_address(&self, domains: &[String]) -> Result<Option<EmailAddress>, DbErr> {
-        let bound = self.record.as_ref().filter(|it| self.account.is_active_at(it.directory_id));
+        let bound =
+            self.record.as_ref().filter(|record| self.account.is_active_at(record.directory_id));
         let Some(record) = bound else { return Ok(None) };
         let address = scim_user::address_of(&record.parse_record()?, domains);
         Ok(address.filter(|address| address.as_str() != self.account.email))
@@ -138,12 +139,13 @@ pub(crate) async fn find_identified(
     ];
     let records = [
         by_keys::<scim_user::Entity, _>(connection, &bound, texts().map(|text| (text, directory))),
-        by_keys(connection, &latest, hashes(identifier).into_iter().map(|it| (it, directory))),
+        by_keys(connection, &latest, hashes(identifier).into_iter().map(|hash| (hash, directory))),
     ];
     // Each key has a `SELECT` of its own. For keys that are joined by `OR`, SQLite reads all users.
-    let [mut lookup, leavers] = accounts.map(|it| it.select_only().column(Column::Id).into_query());
-    let records = records.map(|it| it.select_only().column(Record::UserId).into_query());
-    lookup.unions([leavers].into_iter().chain(records).map(|it| (UnionType::All, it)));
+    let [mut lookup, leavers] =
+        accounts.map(|query| query.select_only().column(Column::Id).into_query());
+    let records = records.map(|query| query.select_only().column(Record::UserId).into_query());
+    lookup.unions([leavers].into_iter().chain(records).map(|query| (UnionType::All, query)));
     let rows = connection.query_all(&lookup).await?;
     let ids = rows.iter().map(|row| row.try_get_by_index(0));
 
@@ -164,8 +166,13 @@ pub(crate) async fn find_identified(
             found.push(candidate);
         }
     }
-    found.sort_by_key(|it| {
-        (!it.account.is_in_use(), it.is_stand_in(), !it.has_active_user(), it.account.created_at)
+    found.sort_by_key(|found| {
+        (
+            !found.account.is_in_use(),
+            found.is_stand_in(),
+            !found.has_active_user(),
+            found.account.created_at,
+        )
     });
     Ok(found)
 }
@@ -177,7 +184,8 @@ pub(crate) async fn find_for_subject(
     now: Time,
 ) -> Result<Option<user::Model>, DbErr> {
     let identified = find_identified(connection, claimant.directory, &claimant.id).await?;
-    let first = identified.into_iter().find(|it| !it.is_stand_in()).map(|it| it.account);
+    let first =
+        identified.into_iter().find(|found| !found.is_stand_in()).map(|found| found.account);
     let unlinked = first.filter(|account| account.subject_at(claimant.directory).is_none());
     match unlinked {
         Some(account) if account.is_in_use() => Ok(Some(account)),

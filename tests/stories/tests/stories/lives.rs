@@ -86,7 +86,7 @@ async fn only_its_link_accepts_an_invitation_to_a_work_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_passkey_or_linked_identity_proves_the_holder_and_ends_where_a_password_would() {
+async fn a_passkey_or_identity_proves_the_holder_and_ends_like_a_password() {
     let mut lives = Lives::on(Platform::on_localhost().await, 0, true).await;
     let people = lives.buy_company().await;
     for &who in &people[..2] {

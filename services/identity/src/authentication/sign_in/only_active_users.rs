@@ -25,7 +25,7 @@ pub(super) fn can_sign_in(user: &user::Model, progress: &ChallengeProgress) -> b
         }
         // A suspension ends all challenges. So this one began later, and its holder's proof may end a deactivation.
         user::Status::Suspended => {
-            progress.federated_login.as_ref().is_some_and(|it| it.needs_proof)
+            progress.federated_login.as_ref().is_some_and(|login| login.needs_proof)
         }
     }
 }

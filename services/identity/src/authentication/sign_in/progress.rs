@@ -117,7 +117,10 @@ impl ChallengeProgress {
             required: self.policy.strength,
             requires_phone: self.policy.requires_phone,
             uses_sms: self.policy.uses_sms(identity),
-            lacks_holder_proof: self.federated_login.as_ref().is_some_and(|it| it.needs_proof)
+            lacks_holder_proof: self
+                .federated_login
+                .as_ref()
+                .is_some_and(|login| login.needs_proof)
                 && ![Method::Password, Method::Passkey, Method::Social].into_iter().any(has),
             needs_mailbox: user.is_email_unverified && !self.is_link_emailed
                 || needs_factor && !user.has_strong_factor(),

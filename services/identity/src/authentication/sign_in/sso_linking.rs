@@ -111,7 +111,8 @@ impl FederatedLogin {
     }
 
     pub(super) fn claimant(&self) -> Claimant {
-        let [name, email] = [&self.name, &self.vouched_email].map(|it| it.as_deref().unwrap_or(""));
+        let [name, email] =
+            [&self.name, &self.vouched_email].map(|text| text.as_deref().unwrap_or(""));
         Claimant::of_sign_in(self.directory, &self.subject, name, email)
     }
 
@@ -242,14 +243,15 @@ impl FederatedLogin {
         user: &mut user::Model,
     ) -> Result<Option<directory_conflict::Model>, Error> {
         let follows = user.needs_directory() && !(user.follows_scim() && user.is_at(domains));
-        let email = self.vouched_email.as_deref().filter(|it| follows && *it != user.email);
+        let email = self.vouched_email.as_deref().filter(|email| follows && *email != user.email);
         let email = email.filter(|it| user::has_domain(it, domains));
         let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(None) };
         let holder = user::of_email(&email).one(&**tx).await?;
         if let Some(holder) =
             holder.filter(|holder| holder.status != user::Status::Invited || holder.is_held)
         {
-            let (clock, own) = (&identity.clock, Some(user.id));
+            let clock = &identity.clock;
+            let own = Some(user.id);
             return Ok(Some(directory_conflict::Model::new(clock, &self.claimant(), &holder, own)));
         }
         free_address(identity, tx, &email, user.id).await?;

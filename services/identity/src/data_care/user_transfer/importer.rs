@@ -87,7 +87,8 @@ impl Importer {
                         && self.is_dry_run
                         && user.is_in_use()
                     {
-                        let (name, id) = (&user.display_name, user.id);
+                        let name = &user.display_name;
+                        let id = user.id;
                         entry.losses.push(format!(
                             "the person joins the account in use of {name:?} ({id})"
                         ));

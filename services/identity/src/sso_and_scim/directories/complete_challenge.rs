@@ -19,10 +19,11 @@ pub(crate) async fn complete_challenge(
 ) -> Result<CompleteFactorChallengeResponse, Error> {
     let database = identity.database.read();
     let mut found = Challenge::find(identity, &request.challenge_token).await?;
-    if let Some(login) = found.progress.federated_login.as_ref().filter(|it| it.needs_proof)
+    if let Some(login) = found.progress.federated_login.as_ref().filter(|login| login.needs_proof)
         && found.step(identity) == Step::Done
         && let Some(row) = directory::by_id(login.directory).one(database).await?
-        && let (account, email) = (&found.user, login.vouched_email.as_deref())
+        && let account = &found.user
+        && let email = login.vouched_email.as_deref()
         && let Some(user) =
             waiting_users::find_for_holder(database, &row, account, &login.subject, email).await?
     {

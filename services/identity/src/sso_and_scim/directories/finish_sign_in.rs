@@ -154,7 +154,7 @@ async fn sign_in(
         Err(failure) => return Ok(Err(failure)),
     };
     if let (Some(user), Some(id), false) =
-        (waiting_user, account.as_ref().map(|it| it.id), needs_proof)
+        (waiting_user, account.as_ref().map(|account| account.id), needs_proof)
     {
         waiting_users::bind_for_holder(identity, row.id, user, id).await;
         // The binding may have changed the account's address.

@@ -86,7 +86,7 @@ pub(super) async fn find_account(
     let database = identity.database.read();
     let domains = row.domains(database).await?;
     let vouched_email =
-        claims.verified_email().filter(|it| user::has_domain(it.as_str(), &domains));
+        claims.verified_email().filter(|email| user::has_domain(email.as_str(), &domains));
     let mut person =
         Person { identity, row, domains, claims, vouched_email: vouched_email.cloned() };
     let bound = match person.find_bound().await? {
@@ -156,7 +156,8 @@ impl Person<'_> {
 
     /// Returns the account to which the subject is bound. A waiting user with that identifier vouches for its address.
     async fn find_bound(&mut self) -> Result<Result<Option<user::Model>, Failure>, Error> {
-        let (directory, subject) = (self.row.id, self.claims.subject.as_str());
+        let directory = self.row.id;
+        let subject = self.claims.subject.as_str();
         if let Some(linked) = user::of_subject(directory, subject).one(self.database()).await? {
             return Ok(Ok(Some(linked)));
         }
@@ -201,7 +202,7 @@ impl Person<'_> {
             let (_, user) =
                 identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
             let has_address =
-                self.claims.email.as_ref().is_some_and(|it| it.as_str() == user.email);
+                self.claims.email.as_ref().is_some_and(|email| email.as_str() == user.email);
             if !bound.map_or(has_address, |bound| bound.id == user.id) {
                 let reason =
                     "a person wanted to connect their account to the identity of another one";
@@ -210,7 +211,8 @@ impl Person<'_> {
             matched.account = Some(user);
         } else if let Some(invitee) = find_invitee(identity, pending).await? {
             let invited = self.find_invited(&invitee).await?;
-            let is_offer = invited.as_ref().is_some_and(|it| it.status == Status::Invited);
+            let is_offer =
+                invited.as_ref().is_some_and(|account| account.status == Status::Invited);
             let is_vouched = self.claimant().email == invitee.email;
             matched.account = match (bound, matched.account) {
                 // The person has a new address, and was invited at that. Their account takes the invitation over.
@@ -259,11 +261,15 @@ impl Person<'_> {
     /// Returns the invitee's account, if it still has the invited address, and the token claims that.
     async fn find_invited(&self, invitee: &invitee::Invitee) -> Result<Option<user::Model>, Error> {
         let named = self.claims.email.iter().chain(&self.claims.user_names);
-        let named = named.chain(&self.vouched_email).find(|it| it.as_str() == invitee.email);
-        let Some(email) = named.filter(|it| user::has_domain(it.as_str(), &self.domains)) else {
+        let named = named.chain(&self.vouched_email).find(|email| email.as_str() == invitee.email);
+        let Some(email) = named.filter(|email| user::has_domain(email.as_str(), &self.domains))
+        else {
             return Ok(None);
         };
-        Ok(user::of_email(email).one(self.database()).await?.filter(|it| it.id == invitee.id))
+        Ok(user::of_email(email)
+            .one(self.database())
+            .await?
+            .filter(|account| account.id == invitee.id))
     }
 
     /// Returns the failure that lists a conflict about an account.

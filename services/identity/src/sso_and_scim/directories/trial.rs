@@ -44,7 +44,7 @@ pub(super) async fn finish(
     };
     let domains = row.domains(identity.database.read()).await?;
     let matched = find_account(identity, row, &PendingAuthorisation::default(), &claims).await?;
-    let needs_proof = matched.as_ref().is_ok_and(|it| it.needs_proof);
+    let needs_proof = matched.as_ref().is_ok_and(|found| found.needs_proof);
     let user = matched.and_then(|it| {
         it.account.ok_or_else(|| Failure::new(NoAccount, "the person has no account"))
     });

@@ -29,8 +29,11 @@ impl Claims {
         domains: &[String],
         mut accounts: Vec<user::Model>,
     ) -> Result<Vec<Self>, DbErr> {
-        accounts.retain(|it| {
-            it.is_in_use() && it.is_at(domains) && !it.is_platform_owner && !it.is_disputed()
+        accounts.retain(|account| {
+            account.is_in_use()
+                && account.is_at(domains)
+                && !account.is_platform_owner
+                && !account.is_disputed()
         });
         let ids = accounts.iter().map(|account| account.id);
         let conflicts =
@@ -47,17 +50,17 @@ impl Claims {
         records.retain(|record| record.is_active && record.directory_id == directory);
 
         let claims = |account: user::Model| {
-            let sign_ins = conflicts.iter().filter(|it| {
-                (it.directory_id, it.account_id) == (directory, account.id)
-                    && it.is_sso
-                    && it.account_email == account.email
+            let sign_ins = conflicts.iter().filter(|conflict| {
+                (conflict.directory_id, conflict.account_id) == (directory, account.id)
+                    && conflict.is_sso
+                    && conflict.account_email == account.email
             });
-            let sign_ins = sign_ins.map(|it| {
+            let sign_ins = sign_ins.map(|conflict| {
                 Claimant::of_sign_in(
                     directory,
-                    &it.claimant_id,
-                    &it.claimant_name,
-                    &it.claimant_email,
+                    &conflict.claimant_id,
+                    &conflict.claimant_name,
+                    &conflict.claimant_email,
                 )
             });
             let users = records.iter().filter(|record| match &record.waits_for {
@@ -70,7 +73,8 @@ impl Claims {
                     Claimant::of_record(directory, domains, &record.parse_record()?),
                 ))
             });
-            let (sign_ins, users) = (sign_ins.collect(), users.collect::<Result<_, DbErr>>()?);
+            let sign_ins = sign_ins.collect();
+            let users = users.collect::<Result<_, DbErr>>()?;
             Ok(Self { account, sign_ins, users })
         };
         accounts.into_iter().map(claims).collect()
@@ -85,7 +89,9 @@ impl Claims {
     /// Returns the version of all that the platform owner sees before they vouch.
     pub(super) fn etag(&self) -> String {
         let claimants = self.sign_ins.iter().chain(self.users.iter().map(|(_, user)| user));
-        let mut values = Vec::from_iter(claimants.map(|it| format!("{:?} {}", it.hash(), it.name)));
+        let mut values = Vec::from_iter(
+            claimants.map(|claimant| format!("{:?} {}", claimant.hash(), claimant.name)),
+        );
         values.sort();
         values.push(self.account.etag());
         etag::of(&Vec::from_iter(values.iter().map(String::as_str)))

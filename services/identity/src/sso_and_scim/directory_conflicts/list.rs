@@ -49,7 +49,8 @@ pub(crate) async fn list(
 }
 
 fn describe(question: Question) -> DirectoryConflict {
-    let (can_be_same, can_be_different) = (question.can_be_same(), question.can_be_different());
+    let can_be_same = question.can_be_same();
+    let can_be_different = question.can_be_different();
     let Question { conflict, wanted, own, new_address, .. } = question;
     DirectoryConflict {
         id: conflict.id.to_string(),

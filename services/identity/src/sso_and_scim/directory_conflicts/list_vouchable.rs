@@ -43,7 +43,8 @@ pub(crate) async fn list_vouchable(
     };
     require_owner(identity, caller).await?;
 
-    let (database, now) = (identity.database.read(), identity.clock.now());
+    let database = identity.database.read();
+    let now = identity.clock.now();
     directory::by_id(directory).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let domains = directory_domain::of(database, directory).await?;
     let at_domains = domains.iter().map(|domain| Column::Email.ends_with(format!("@{domain}")));
@@ -67,8 +68,10 @@ pub(crate) async fn list_vouchable(
     let describe = |claims: Claims| {
         let Claims { account, sign_ins, users } = &claims;
         let is_contested = claims.is_contested(directory);
-        let vouched_at =
-            earlier.iter().filter(|it| it.account_id == account.id).map(|it| it.attempted_at);
+        let vouched_at = earlier
+            .iter()
+            .filter(|vouch| vouch.account_id == account.id)
+            .map(|vouch| vouch.attempted_at);
         VouchableAccount {
             sign_in: sign_ins.first().filter(|_| !is_contested).map(claim),
             scim_user: users.first().filter(|_| !is_contested).map(|(_, user)| claim(user)),

@@ -34,7 +34,8 @@ pub(crate) async fn resolve(
     let is_same = decision == ConflictDecision::SamePerson;
     require_owner(identity, caller).await?;
     let asked = read(identity.database.read(), id, is_same).await?;
-    let (directory, account) = (asked.conflict.directory_id, asked.conflict.account_id);
+    let directory = asked.conflict.directory_id;
+    let account = asked.conflict.account_id;
 
     if is_same && asked.conflict.kind() == Kind::LateDelete {
         let deactivated = people::deactivate(identity, directory, account).await;

@@ -41,7 +41,10 @@ impl Update<'_> {
         written: &mut Written,
     ) -> Result<(), Refusal> {
         let directory = self.directory.id;
-        if directory_domain::holder(self.tx, account).await?.is_some_and(|it| it != directory) {
+        if directory_domain::holder(self.tx, account)
+            .await?
+            .is_some_and(|holder| holder != directory)
+        {
             return self.release(account, written).await;
         }
         // Staff have separated an account outside the domains, perhaps to resume it.
@@ -139,7 +142,7 @@ impl Update<'_> {
         let directory = self.directory.id;
         let sent = self.after.external_id.as_deref().unwrap_or_default();
         let identified = find_identified(self.tx, directory, sent).await?;
-        let mut ids = BTreeSet::from_iter(identified.iter().map(|it| it.account.id));
+        let mut ids = BTreeSet::from_iter(identified.iter().map(|found| found.account.id));
         let holders = db::by_keys::<user::Entity, _>(
             self.tx,
             &[Column::Email],
@@ -151,7 +154,8 @@ impl Update<'_> {
         let mut ended = Vec::new();
         for id in ids {
             let locked = Candidate::lock(self.tx, directory, user::Entity::find_by_id(id)).await?;
-            let Some(Candidate { mut account, .. }) = locked.filter(|it| !it.is_stand_in()) else {
+            let Some(Candidate { mut account, .. }) = locked.filter(|found| !found.is_stand_in())
+            else {
                 continue;
             };
             // An account that this directory provisions has an active user, or is deactivated already.
@@ -196,7 +200,11 @@ impl Update<'_> {
     fn addresses(&self) -> Vec<String> {
         let records = self.before.into_iter().chain([self.after]).cloned();
         let records = Vec::from_iter(records.map(scim::User::with_original_name));
-        records.iter().flat_map(|it| addresses_at(it, self.domains)).map(String::from).collect()
+        records
+            .iter()
+            .flat_map(|record| addresses_at(record, self.domains))
+            .map(String::from)
+            .collect()
     }
 }
 

@@ -55,12 +55,14 @@ async fn follow_all(
     for part in Vec::from_iter(std::mem::take(ids)).chunks(PART) {
         let removed = db::by_keys::<Entity, _>(connection, &[Column::Id], part.to_vec());
         let removed = removed.all(connection).await?;
-        let keys = part.iter().copied().chain(removed.iter().filter_map(|it| it.replaced_by));
+        let keys =
+            part.iter().copied().chain(removed.iter().filter_map(|former| former.replaced_by));
         let moved = scim_user::with_scim_ids(connection, directory, &Vec::from_iter(keys));
         let moved = moved.all(connection).await?;
         let account_of = |id| moved.iter().find(|user| user.id() == id).map(|user| user.user_id);
         for &id in part {
-            let successor = removed.iter().find(|it| it.id == id).and_then(|it| it.replaced_by);
+            let successor =
+                removed.iter().find(|former| former.id == id).and_then(|former| former.replaced_by);
             replaced.extend(successor.map(|_| id));
             let present = successor.unwrap_or(id);
             ids.insert(account_of(id).or(account_of(present)).unwrap_or(present));

@@ -141,7 +141,8 @@ impl Update<'_> {
         let directory = self.directory.id;
         let sent = self.after.external_id.as_deref().unwrap_or_default();
         let identified = find_identified(self.tx, directory, sent).await?;
-        let identified = identified.iter().filter(|it| !it.is_stand_in()).map(|it| it.account.id);
+        let identified =
+            identified.iter().filter(|found| !found.is_stand_in()).map(|found| found.account.id);
         let mut others = Vec::from_iter(self.find_granted().await?.into_iter().chain(identified));
         others.retain(|id| own.is_none_or(|own| own.account.id != *id));
         for id in others {

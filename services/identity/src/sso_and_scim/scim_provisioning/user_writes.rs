@@ -132,8 +132,9 @@ async fn attempt(
         }
     };
     let keeps_user_name = require_user_name(call, tx, before.as_ref(), &mut after).await?;
-    let (directory, domains, before, after) = (&directory, &domains, before.as_ref(), &after);
-    let update = Update { call, tx, directory, domains, write, before, after };
+    let before = before.as_ref();
+    let domains = &domains;
+    let update = Update { call, tx, directory: &directory, domains, write, before, after: &after };
 
     let mut written = match update.find_place(own.as_ref()).await? {
         Place::Waiting(wanted) => update.wait(own.clone(), &wanted).await?,

@@ -184,7 +184,7 @@ pub(crate) async fn match_address(
 ) -> Result<(), Error> {
     let database = identity.database.read();
     let holder = user::Entity::find().filter(user::Column::Email.eq(email)).one(database).await?;
-    if holder.as_ref().is_some_and(|it| it.is_in_use() || it.is_active_at(directory)) {
+    if holder.as_ref().is_some_and(|holder| holder.is_in_use() || holder.is_active_at(directory)) {
         return Ok(());
     }
     let mut users = active_for(database, directory, email).await?;
@@ -254,7 +254,7 @@ pub(crate) async fn find_for_holder(
         }
         found.retain(|other| !other.account.is_in_use());
     }
-    let active = found.into_iter().filter_map(|it| it.record).filter(|row| row.is_active);
+    let active = found.into_iter().filter_map(|found| found.record).filter(|row| row.is_active);
     let active = Vec::from_iter(active);
     if active.is_empty() {
         return Ok(None);

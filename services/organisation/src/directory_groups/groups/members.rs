@@ -139,7 +139,8 @@ pub(super) async fn remove_everywhere(
 ) -> Result<(), DbErr> {
     let own =
         group::of(directory).filter(group::Column::Id.in_subquery(group_member::groups_of(user)));
-    let (added, removed) = (BTreeSet::from_iter(successor), BTreeSet::from([user]));
+    let added = BTreeSet::from_iter(successor);
+    let removed = BTreeSet::from([user]);
     for found in own.all(change.connection()).await? {
         let difference = Difference::find(change, found.id, &added, Some(&removed)).await?;
         let member_count = found.member_count + difference.added.len() as i32 - 1;

@@ -138,7 +138,8 @@ async fn find_without_direct_rights(
         users.to_vec(),
     );
     let access = access.filter(Access::IsFromGroup.eq(false)).all(connection).await?;
-    let holders = roles.iter().map(|it| it.subject_id).chain(access.iter().map(|it| it.subject_id));
+    let holders =
+        roles.iter().map(|row| row.subject_id).chain(access.iter().map(|row| row.subject_id));
     let holders = HashSet::<Uuid>::from_iter(holders);
     let others = users.iter().filter(|id| !holders.contains(id));
     let users = others.map(|id| UnusedUser { user_id: id.to_string(), ..UnusedUser::default() });

@@ -226,7 +226,8 @@ async fn the_operator_lets_the_platform_owner_in_at_a_work_domain(test_infra: Te
 async fn a_domain_is_a_work_domain_from_each_claim_until_its_release(test_infra: TestInfra) {
     let company = Company::set(test_infra).await;
     let fixture = &company.fixture;
-    let (manager, helpdesk) = (fixture.manager(), fixture.helpdesk());
+    let manager = fixture.manager();
+    let helpdesk = fixture.helpdesk();
     company.claim("other.example").await;
     assert!(company.work_domains().await.is_empty());
     assert_eq!(company.release(&manager, DOMAIN).await, "DIRECTORY_DOMAIN_TAKEN");

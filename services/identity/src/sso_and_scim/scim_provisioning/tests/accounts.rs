@@ -15,7 +15,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     neither_an_adopted_invitee_nor_a_waiting_user_is_swept_away,
     #[long_on_postgres]
-    a_bound_account_is_renamed_at_once_and_keeps_its_password_until_it_leaves,
+    a_bound_account_is_renamed_and_keeps_its_password_until_it_leaves,
     #[long_on_postgres]
     an_adopted_passwordless_account_keeps_its_way_in_until_it_is_closed,
     #[long_on_postgres]
@@ -124,9 +124,7 @@ async fn neither_an_adopted_invitee_nor_a_waiting_user_is_swept_away(test_infra:
     assert_eq!((bob.status(), bob.has_password), (UserStatus::Active, Some(false)));
 }
 
-async fn a_bound_account_is_renamed_at_once_and_keeps_its_password_until_it_leaves(
-    test_infra: TestInfra,
-) {
+async fn a_bound_account_is_renamed_and_keeps_its_password_until_it_leaves(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let id = scene.adopt_ada(ANN).await;
     scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;

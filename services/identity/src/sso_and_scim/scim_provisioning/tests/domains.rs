@@ -12,7 +12,7 @@ testkit::on_both_databases!(
     at_a_removed_domain_a_directory_only_deactivates,
     #[long_on_postgres]
     bound_accounts_follow_a_renamed_domain_by_sso_or_by_scim,
-    a_handed_over_account_does_not_follow_or_fall_back_to_its_old_provider,
+    a_handed_over_account_never_falls_back_to_its_old_provider,
     the_next_directory_needs_a_binding_of_its_own,
     #[long_on_postgres]
     a_wait_outlives_its_domain_and_a_hold_ends_with_the_release,
@@ -133,9 +133,7 @@ async fn bound_accounts_follow_a_renamed_domain_by_sso_or_by_scim(test_infra: Te
     assert!(scene.is_suspended(&bob).await);
 }
 
-async fn a_handed_over_account_does_not_follow_or_fall_back_to_its_old_provider(
-    test_infra: TestInfra,
-) {
+async fn a_handed_over_account_never_falls_back_to_its_old_provider(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ann = scene.employ(BOB, ANN, ANN).await;
     let ada = scene.prove(UUID, ADA).await;
