@@ -193,6 +193,20 @@ pub(crate) async fn find_for_subject(
     }
 }
 
+/// Ends an earlier directory's binding to an unused account that `directory` opens. It may be another person's.
+///
+/// Returns true if there was one. The caller then ends or replaces the provisioning.
+pub(crate) async fn end_earlier_binding(
+    identity: &Identity,
+    tx: &Transaction,
+    account: &user::Model,
+    directory: Uuid,
+) -> Result<bool, DbErr> {
+    let earlier = account.provisioned_by.filter(|earlier| *earlier != directory);
+    let Some(earlier) = earlier.filter(|_| !account.is_in_use()) else { return Ok(false) };
+    scim_user::delete_all(tx, earlier, &[account.id], identity.clock.now()).await.map(|()| true)
+}
+
 /// Stores a locked account, and publishes the change of these fields. Event: `identity.user.changed.v1`.
 pub(crate) async fn save(
     identity: &Identity,

@@ -148,6 +148,8 @@ impl FederatedLogin {
         user: &mut user::Model,
     ) -> Result<Vec<Uuid>, Error> {
         let now = identity.clock.now();
+        let is_taken_over =
+            bindings::end_earlier_binding(identity, tx, user, self.directory).await?;
         let mut fields = vec!["directory_id".to_owned()];
         if user.is_new() {
             user.set_name(self.name_for(user));
@@ -181,6 +183,10 @@ impl FederatedLogin {
         saved?;
         revocation::end_all(tx, user.id, now).await?;
         publish_names(identity, tx, UserChange::Updated, user.id, fields, None).await?;
+        if is_taken_over {
+            user.provisioned_by = None;
+            bindings::save(identity, tx, user, &["provisioned_by_id"], None).await?;
+        }
         Ok(identity.end_sessions(tx, user.id, None).await?)
     }
 

@@ -85,12 +85,12 @@ impl Importer {
                 Ok(action) => {
                     if let Action::Join(user) = action
                         && self.is_dry_run
-                        && user.is_in_use()
                     {
                         let name = &user.display_name;
                         let id = user.id;
+                        let state = if user.is_in_use() { "in use" } else { "from SCIM" };
                         entry.losses.push(format!(
-                            "the person joins the account in use of {name:?} ({id})"
+                            "the person joins the account {state} of {name:?} ({id})"
                         ));
                     }
                     batch.add(entry, action, hash, row).map_err(failure)?;

@@ -5,7 +5,7 @@
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::{Connection, Transaction};
 use kernel::{Clock, Duration, Time};
-use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{Claimant, Column, Entity, Model};
 use crate::entity::{domain_claim, scim_user::exact_hash, user};
@@ -29,6 +29,8 @@ pub(crate) fn valid(directory: Uuid, now: Time) -> Select<Entity> {
     Entity::find()
         .filter(Column::DirectoryId.eq(directory))
         .filter(Column::IsSamePerson.eq(true))
+        // A decision of 0.6.0 about a SCIM user holds only for the name that it stores, and names decide nothing.
+        .filter(Column::ClaimantName.eq("").or(Column::IsSso.eq(true)))
         .filter(Column::AttemptedAt.gt(now - VOUCH_LIFETIME))
 }
 

@@ -13,7 +13,8 @@
 use api::identity::v1::{
     DirectoryConflictKind as Kind,
     DirectoryFailure::{
-        AccountUnusable, AddressUnverified, AnswerInvalid, DomainRemoved, NoAccount, OtherPerson,
+        AccountUnusable, AddressReused, AddressUnverified, AnswerInvalid, DomainRemoved, NoAccount,
+        OtherPerson,
     },
 };
 use db::Connection;
@@ -177,7 +178,14 @@ impl Person<'_> {
             }
         }
         let now = self.identity.clock.now();
-        let bound = bindings::find_for_subject(self.database(), &self.claimant(), now).await?;
+        let claimant = self.claimant();
+        let bound = bindings::find_for_subject(self.database(), &claimant, now).await?;
+        if bound.is_none()
+            && waiting_users::is_renamed_to(self.database(), directory, &claimant.email).await?
+        {
+            let reason = "the person's SCIM user waits for an account at another address: see the directory's conflicts";
+            return Ok(Err(Failure::new(AddressReused, reason)));
+        }
         Ok(match first.filter(|first| bound.is_none() && !first.is_stand_in()) {
             // The account has the person's SCIM user, but another subject.
             Some(other) => Err(self.conflict(&other.account)),

@@ -61,11 +61,8 @@ pub(crate) async fn resolve(
         (Kind::Deactivation, false) => change.free().await?,
         (Kind::Deactivation, true) => change.keep_suspended().await?,
         (Kind::LateDelete, _) => {}
-        (_, true) if !conflict.is_claimant_active => {
-            change.vouch(conflict.claimant_hash.clone()).await?;
-            // The provider may never send a leaver again.
-            change.suspend().await?;
-        }
+        // The provider may never send a leaver again, and a vouch could let their successor in.
+        (_, true) if !conflict.is_claimant_active => change.suspend().await?,
         (_, true) if conflict.is_sso => {
             change.vouch_for_subject(conflict.claimant_hash.clone()).await?
         }

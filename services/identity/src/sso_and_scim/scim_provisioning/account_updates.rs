@@ -144,6 +144,8 @@ impl Update<'_> {
         if account.provisioned_by == Some(self.directory.id) {
             return Ok(());
         }
+        bindings::end_earlier_binding(self.call.identity, self.tx, account, self.directory.id)
+            .await?;
         directory_binding::provision(account, self.directory.id, now);
         if account.status == Status::Invited {
             let email = self.address().map_or(account.email.clone(), String::from);

@@ -152,6 +152,24 @@ async fn active_for(
         .await
 }
 
+/// Returns true if an active user has this address, but waits for another one. A sign-in must not give that person a
+/// second account.
+pub(crate) async fn is_renamed_to(
+    connection: &Connection,
+    directory: Uuid,
+    email: &str,
+) -> Result<bool, DbErr> {
+    let hash = caseless_hash(email);
+    let has_name = Column::UserNameHash.eq(hash.clone()).and(Column::EmailHash.is_null());
+    for has_address in [Column::EmailHash.eq(hash), has_name] {
+        let users = scim_user::of(directory).filter(has_address).filter(Column::IsActive.eq(true));
+        if users.filter(Column::WaitsFor.ne(email)).one(connection).await?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Returns the timer that matches waiting users again once their address is free.
 pub(crate) fn timer(identity: Identity) -> Timer {
     let timer = Timer::polling("identity.waiting-users", identity, |it| Box::pin(match_freed(it)));

@@ -43,9 +43,10 @@ pub(crate) async fn find_administrators(
     let roles = role::by_id(database, BTreeSet::from_iter(held.iter().map(|row| row.2))).await?;
     let roles = roles.iter().filter(|role| role.is_administrative());
     let administrative = BTreeSet::from_iter(roles.map(|role| role.id));
-    let found = held.into_iter().filter_map(|(user, place, role)| {
-        (place == PLATFORM || administrative.contains(&role)).then(|| user.to_string())
-    });
+    let found = held
+        .into_iter()
+        .filter(|(_, place, role)| *place == PLATFORM || administrative.contains(role));
+    let found = found.map(|(user, ..)| user.to_string());
     Ok(FindAdministratorsResponse { user_ids: Vec::from_iter(BTreeSet::from_iter(found)) })
 }
 

@@ -151,7 +151,6 @@ async fn a_proof_ends_with_its_grounds(test_infra: TestInfra) {
     let change = ChangePasswordRequest {
         current_password: STAFF.1.to_owned(),
         new_password: new.to_owned(),
-        ..Default::default()
     };
     fixture.own(&tokens).users().change_password(change).await.unwrap();
     assert_eq!(reason(fixture.complete(&thief).await), "CHALLENGE_INVALID");

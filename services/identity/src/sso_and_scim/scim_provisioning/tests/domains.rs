@@ -17,6 +17,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_wait_outlives_its_domain_and_a_hold_ends_with_the_release,
     #[long_on_postgres]
+    an_offer_that_passes_on_loses_its_earlier_binding,
+    #[long_on_postgres]
     same_person_does_not_lift_the_next_directorys_deactivation,
     #[long_on_postgres]
     the_old_providers_deactivation_ends_a_password_and_its_sessions,
@@ -290,4 +292,19 @@ async fn a_wait_outlives_its_domain_and_a_hold_ends_with_the_release(test_infra:
     let request = ReleaseWorkDomainRequest { domain: "staff.example".to_owned() };
     scene.fixture.manager().directories().release_work_domain(request).await.unwrap();
     assert_eq!(scene.try_enrol(&invited, BOB).await, "OK");
+}
+
+async fn an_offer_that_passes_on_loses_its_earlier_binding(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let by_scim = scene.create(identified(BOB, ANN)).await;
+    let by_sso = scene.create(identified(RAY, UUID)).await;
+    let next = scene.hand_over().await;
+    let old = scene.switch_to(next);
+    assert_eq!(scene.employ(BOB, ALAN, ALAN).await, by_scim);
+    assert_eq!(scene.sso("ray", RAY).await, by_sso);
+    scene.set_domains(&["elsewhere.example"]).await;
+    scene.switch_to(old);
+    scene.set_domains(&["staff.example"]).await;
+    assert_eq!(scene.sso(ANN, BOB).await, REUSED);
+    assert_eq!(scene.sso(UUID, RAY).await, REUSED);
 }

@@ -268,6 +268,8 @@ async fn a_user_waits_for_one_account_whatever_happens_to_its_address(test_infra
     assert!(!scene.is_provisioned(&ada).await);
 
     scene.patch(&user, named(NEW)).await;
+    scene.invite(NEW).await;
+    assert_eq!(scene.sso("bob", NEW).await, REUSED, "he gets no second account");
     scene.set_active(&user, false).await;
     assert_eq!(scene.resume(&bob).await, "OK");
     scene.set_active(&user, true).await;
