@@ -19,6 +19,7 @@ use crate::{
     },
     sso_and_scim::{
         directories, directory_conflicts, linked_identities, scim_provisioning, social_providers,
+        work_domains,
     },
 };
 
@@ -81,13 +82,13 @@ service::rpcs! {
         activate_directory => directories::activate::activate;
         list_directory_conflicts => directory_conflicts::list::list;
         resolve_directory_conflict => directory_conflicts::resolve::resolve;
-        list_work_domains => directories::list_work_domains::list_work_domains;
-        release_work_domain => directories::release_work_domain::release_work_domain;
+        list_work_domains => work_domains::list::list;
+        release_work_domain => work_domains::release::release;
         list_vouchable_accounts => directory_conflicts::list_vouchable::list_vouchable;
         vouch_for_accounts => directory_conflicts::vouch::vouch;
         delete_directory => directories::delete::delete;
         check_directory => directories::check::check;
-        remove_directory_identity => directories::remove_identity::remove_identity;
+        remove_directory_identity => directory_conflicts::remove_identity::remove_identity;
         search_directories => directories::search::search;
         #[public] find_directory => directories::find::find;
         #[public] begin_directory_sign_in => directories::begin_sign_in::begin_sign_in(optional_caller(), Device::of(device));

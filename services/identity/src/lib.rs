@@ -98,6 +98,8 @@ mod sso_and_scim {
     pub(crate) mod linked_identities;
     // People whose account is in doubt, and the decisions about them.
     pub(crate) mod directory_conflicts;
+    // The domains whose mailboxes belong to an employer.
+    pub(crate) mod work_domains;
 }
 
 // Keeps stored data right: copies, deletion, restore and transfer.

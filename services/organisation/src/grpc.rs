@@ -23,7 +23,7 @@ use crate::{
     invitations::{self, invitation_imports, join_links},
     members::{memberships, permissions, roles},
     outbound::{feed, webhooks},
-    person_views::{account_administrators, member_list, own_data},
+    person_views::{account_administrators, administrators, member_list, own_data},
     rate_limits::AUDITED_REFUSALS,
     requests_and_reviews::{access_requests, access_reviews},
     tree::{onboarding, organisations, suspension},
@@ -183,7 +183,7 @@ service::rpcs! {
         get_membership_mail => memberships::get_mail::get_mail, MembersGetMail;
         remove_all_memberships => memberships::remove_all::remove_all, MembersRemove, [Applications];
         find_unused_users => memberships::find_unused::find_unused, UsersFindUnused;
-        find_administrators => memberships::find_administrators::find_administrators, MembersCountManagers;
+        find_administrators => administrators::find, MembersCountManagers;
         count_account_managers => memberships::count_managers::count_managers, MembersCountManagers;
         find_account_administrators => account_administrators::find, MembersCountManagers;
         get_sign_in_policy => memberships::get_sign_in_policy::get_sign_in_policy, MembersSignInPolicy;

@@ -116,6 +116,8 @@ mod person_views {
     pub(crate) mod diagnoses;
     // Who counts towards a person's MFA reset.
     pub(crate) mod account_administrators;
+    // Who of some people administers anything.
+    pub(crate) mod administrators;
 }
 
 // The organisations themselves.

@@ -24,6 +24,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("clients", &["service_accounts", "api_credentials", "openid", "sign_up"]),
         ("sso_and_scim", &[
             "scim_provisioning", "directories", "social_providers", "linked_identities", "directory_conflicts",
+            "work_domains",
         ]),
         ("data_care", &["resource_keys", "copies", "purge", "replay", "user_transfer", "sealed_sample", "after_restore"]),
         ("", &["consumers", "timers", "grpc"]),
@@ -43,7 +44,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("requests_and_reviews", &["access_requests", "access_reviews"]),
         ("invitations", &["", "invitation_imports", "join_links"]),
         ("applications", &["", "application_access"]),
-        ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators"]),
+        ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators", "administrators"]),
         ("tree", &["organisations", "suspension", "onboarding"]),
         ("data_care", &[
             "reindex", "retention", "copies", "root_deletions", "replay", "user_transfer", "after_restore",

@@ -14,7 +14,6 @@ pub(crate) mod completion;
 pub(crate) mod create_session;
 pub(crate) mod get_challenge;
 mod grounds;
-pub(crate) mod holder_proof;
 pub(crate) mod invitee;
 pub(crate) mod metrics;
 mod mfa_check;
@@ -32,8 +31,7 @@ pub(crate) mod remembered_browsers;
 pub(crate) mod reset_link;
 pub(crate) mod send_code;
 pub(crate) mod social_linking;
-pub(crate) mod sso_linking;
-pub(crate) mod sso_required;
+pub(crate) mod sso;
 #[cfg(test)]
 mod tests;
 mod unverified_addresses;

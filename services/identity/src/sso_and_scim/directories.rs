@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
 //! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
-//! | `sign_in_account` | which account an SSO user gets; [`crate::authentication::sign_in::sso_linking`] then links it |
+//! | `sign_in_account` | which account an SSO user gets; [`crate::authentication::sign_in::sso::linking`] then links it |
 //! | `removed_domains` | the clean-up after a removed domain or a deletion |
 //! | `trial` | a trial sign-in, which changes no account |
 //! | `ldap` | the search |
@@ -30,12 +30,9 @@ pub(crate) mod health;
 pub(crate) mod index;
 mod ldap;
 pub(crate) mod list;
-pub(crate) mod list_work_domains;
 mod metrics;
 pub(crate) mod pending_authorisation;
 pub(crate) mod provider;
-pub(crate) mod release_work_domain;
-pub(crate) mod remove_identity;
 pub(crate) mod removed_domains;
 pub(crate) mod search;
 pub(crate) mod secret_health;

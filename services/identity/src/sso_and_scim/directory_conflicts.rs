@@ -5,5 +5,6 @@ mod claims;
 pub(crate) mod list;
 pub(crate) mod list_vouchable;
 mod question;
+pub(crate) mod remove_identity;
 pub(crate) mod resolve;
 pub(crate) mod vouch;

@@ -11,7 +11,6 @@ mod consent;
 pub(crate) mod count_managers;
 pub(crate) mod create;
 pub(crate) mod departure;
-pub(crate) mod find_administrators;
 pub(crate) mod find_unused;
 pub(crate) mod get;
 pub(crate) mod get_mail;

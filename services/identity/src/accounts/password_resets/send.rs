@@ -5,7 +5,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    authentication::sign_in::sso_required,
+    authentication::sign_in::sso,
     entity::{
         directory_conflict, domain_claim,
         ticket::Purpose,
@@ -49,7 +49,7 @@ pub(crate) async fn send(
     if is_vouched {
         require_manager(identity, caller).await?;
     }
-    if sso_required::fetch(identity, &user).await? {
+    if sso::required::fetch(identity, &user).await? {
         return Err(Error::DirectoryRequired);
     }
     let by = caller.subject.to_string();

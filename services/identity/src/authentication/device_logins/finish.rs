@@ -7,7 +7,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use super::poll;
 use crate::{
     Identity,
-    authentication::sign_in::{self, Policy, sso_required},
+    authentication::sign_in::{self, Policy, sso},
     entity::{device_login, session, user},
     error::Error,
     foundation::device::{Device, network::ClientNetwork},
@@ -59,7 +59,7 @@ async fn sign_in(
     let user = user.filter(|user| user.status == user::Status::Active);
     let open = session::open(now).filter(session::Column::Id.eq(approver.id)).one(&*tx).await?;
     let (Some(user), Some(approver)) = (user, open) else { return Ok(None) };
-    if approver.ends_at.is_none() && sso_required::applies(&tx, policy, &user).await? {
+    if approver.ends_at.is_none() && sso::required::applies(&tx, policy, &user).await? {
         return Ok(None);
     }
     let Some(proof) = sign_in::authenticate_device(policy, &user, &approver) else {

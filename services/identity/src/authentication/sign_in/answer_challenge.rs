@@ -9,7 +9,7 @@ use sea_orm::{
 };
 
 use super::{
-    Challenge, PHONE_REQUIRED, Policy, holder_proof, mfa_codes_and_lockout, passkey_enrolment,
+    Challenge, PHONE_REQUIRED, Policy, mfa_codes_and_lockout, passkey_enrolment, sso::holder_proof,
     unverified_addresses, view::describe,
 };
 use crate::{

@@ -3,7 +3,7 @@
 use kernel::Uuid;
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, invitee, social_linking::require_no_directory, sso_required};
+use super::{Challenge, invitee, social_linking::require_no_directory, sso};
 use crate::{
     Identity, domain::required_factors::Goal, entity::user, error::Error,
     foundation::keys::encryption,
@@ -57,7 +57,7 @@ pub(super) async fn require_way_in(
     if is_sso {
         return Ok(());
     }
-    if user.needs_directory() || sso_required::applies(connection, progress.policy, user).await? {
+    if user.needs_directory() || sso::required::applies(connection, progress.policy, user).await? {
         return Err(Error::DirectoryRequired);
     }
     // An emailed link gives the account its own way in.

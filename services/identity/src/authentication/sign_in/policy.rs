@@ -21,7 +21,7 @@ pub(crate) struct Policy {
     #[serde(with = "StoredStrength")]
     pub strength: Strength,
     pub requires_phone: bool,
-    /// See [`super::sso_required`].
+    /// See [`super::sso::required`].
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub requires_sso: bool,
 }

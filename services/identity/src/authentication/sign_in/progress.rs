@@ -3,7 +3,7 @@
 use kernel::{Strength, Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{EnrolmentLink, Policy, social_linking::SocialLogin, sso_linking::FederatedLogin};
+use super::{EnrolmentLink, Policy, social_linking::SocialLogin, sso::linking::FederatedLogin};
 use crate::{
     Identity,
     authentication::{

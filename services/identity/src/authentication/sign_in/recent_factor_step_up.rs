@@ -5,7 +5,7 @@ use kernel::{Strength, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
 use service::Caller;
 
-use super::{Challenge, ChallengeProgress, Policy, Proof, sso_required};
+use super::{Challenge, ChallengeProgress, Policy, Proof, sso};
 use crate::{
     Identity,
     authentication::sessions::{
@@ -28,7 +28,7 @@ const MAX_UNANSWERED: usize = 20;
 /// Requires that a session has proved all that its person needs now.
 ///
 /// Errors: [`Error::SecondFactorRequired`] with a challenge that strengthens the session.
-/// [`Error::RefreshTokenInvalid`] if it has ended, because it began without SSO ([`sso_required`]).
+/// [`Error::RefreshTokenInvalid`] if it has ended, because it began without SSO ([`sso::required`]).
 pub(crate) async fn require_strength(
     identity: &Identity,
     session: &session::Model,
@@ -42,11 +42,11 @@ pub(crate) async fn require_strength(
     };
     let lacks_sso = match policy {
         _ if session.ends_at.is_some() => false,
-        Some(policy) => sso_required::applies(identity.database.read(), policy, user).await?,
-        None => sso_required::fetch(identity, user).await?,
+        Some(policy) => sso::required::applies(identity.database.read(), policy, user).await?,
+        None => sso::required::fetch(identity, user).await?,
     };
     if lacks_sso {
-        sso_required::end_other_sessions(identity, user.id).await?;
+        sso::required::end_other_sessions(identity, user.id).await?;
         return Err(Error::RefreshTokenInvalid);
     }
     let policy = policy.unwrap_or_default();

@@ -4,7 +4,7 @@ use api::{
 };
 use kernel::Strength;
 
-use super::{Challenge, Policy, holder_proof, mfa_codes_and_lockout, unverified_addresses};
+use super::{Challenge, Policy, mfa_codes_and_lockout, sso::holder_proof, unverified_addresses};
 use crate::{
     Identity,
     authentication::authenticators::{recovery_codes, totp},

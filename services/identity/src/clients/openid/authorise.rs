@@ -31,7 +31,7 @@ use crate::{
     Identity,
     authentication::{
         sessions::methods::Methods,
-        sign_in::{Policy, recent_factor_step_up, sso_linking::MAX_CLOCK_SKEW},
+        sign_in::{Policy, recent_factor_step_up, sso::linking::MAX_CLOCK_SKEW},
     },
     domain::{
         client_scope::{

@@ -19,7 +19,7 @@ use self::{
 use super::{client, grant::Grant, id_token, keys, pkce, terms::GrantTerms};
 use crate::{
     Identity,
-    authentication::sign_in::sso_required,
+    authentication::sign_in::sso,
     domain::{client_scope::OPENID, grant_refusal::GrantRefusal},
     entity::{
         client_session::{self, Column},
@@ -129,7 +129,7 @@ async fn redeem(
     }
     if client.policy.requires_sso
         && sign_in.ends_at.is_none()
-        && Box::pin(sso_required::enforce(identity, sign_in.user_id)).await?
+        && Box::pin(sso::required::enforce(identity, sign_in.user_id)).await?
     {
         return end_grant(identity, id, GrantRefusal::SignedOut).await;
     }

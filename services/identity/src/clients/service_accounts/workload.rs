@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::issuers::IssuerKeys;
 use crate::{
-    Identity, authentication::sign_in::sso_linking::MAX_CLOCK_SKEW, entity::service_account,
+    Identity, authentication::sign_in::sso::linking::MAX_CLOCK_SKEW, entity::service_account,
     error::Error,
 };
 

@@ -24,7 +24,7 @@ use crate::{
             self, Challenge, ChallengeProgress, EnrolmentLink, UpstreamSession,
             new_session::admit,
             remembered_browsers,
-            sso_linking::{FederatedLogin, or_invited_name},
+            sso::linking::{FederatedLogin, or_invited_name},
         },
     },
     domain::{identifiers, required_factors::Goal},

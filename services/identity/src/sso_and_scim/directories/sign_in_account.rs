@@ -29,7 +29,7 @@ use super::{
 use crate::{
     Identity,
     accounts::users::removal::unused_accounts,
-    authentication::sign_in::{Policy, invitee, sso_linking},
+    authentication::sign_in::{Policy, invitee, sso},
     clients::openid::client,
     domain::{identifiers, issuer::IssuerKind},
     entity::{
@@ -132,7 +132,7 @@ pub(super) async fn find_account(
     }
     // A binding gives the account its user's address.
     if matched.waiting_user.is_none()
-        && !sso_linking::reaches(database, row.id, &person.domains, account, vouched).await?
+        && !sso::linking::reaches(database, row.id, &person.domains, account, vouched).await?
     {
         let reason = format!(
             "the account {} is outside the directory's domains, and cannot move to the token's address: \

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     Identity,
-    authentication::sign_in::sso_linking::name_after_sso,
+    authentication::sign_in::sso::linking::name_after_sso,
     entity::{directory, user},
     error::Error,
 };

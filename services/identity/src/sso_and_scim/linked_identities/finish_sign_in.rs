@@ -16,9 +16,9 @@ use crate::{
     authentication::{
         sessions::RECENT_PROOF_LIFETIME,
         sign_in::{
-            holder_proof,
             social_linking::{SocialEnrolment, SocialLogin},
-            sso_linking::name_after_sso,
+            sso::holder_proof,
+            sso::linking::name_after_sso,
         },
     },
     domain::name_parts::with_fitting_parts,

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     Identity,
     accounts::users::unenrolled::invitation_mail,
-    authentication::sign_in::sso_required,
+    authentication::sign_in::sso,
     entity::{ticket, user},
     foundation::links::work_mailboxes::{may_reset, may_undo},
 };
@@ -26,7 +26,7 @@ pub(super) async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
         return Ok(None);
     }
     if !may_reset(identity.database.read(), &link, &user).await?
-        || sso_required::fetch(identity, &user).await?
+        || sso::required::fetch(identity, &user).await?
     {
         return Ok(Some(to_own_address(link, user, WORK_ADDRESS, Vec::new())));
     }

@@ -5,7 +5,7 @@ use api::identity::v1::DirectoryFailure::{AnswerInvalid, Denied, NotRecent};
 use super::{Client, Provider};
 use crate::{
     Identity,
-    authentication::sign_in::sso_linking::MAX_CLOCK_SKEW,
+    authentication::sign_in::sso::linking::MAX_CLOCK_SKEW,
     error::Error,
     sso_and_scim::directories::{
         claims::Claims, failure::Failure, pending_authorisation::PendingAuthorisation,

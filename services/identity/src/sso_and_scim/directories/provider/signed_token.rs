@@ -18,7 +18,7 @@ use serde::Deserialize as _;
 use serde_json::{Value, json};
 
 use super::json;
-use crate::authentication::sign_in::sso_linking::MAX_CLOCK_SKEW;
+use crate::authentication::sign_in::sso::linking::MAX_CLOCK_SKEW;
 
 /// Internal: keys that are tried for one token of an identity provider.
 const MAX_TRIED_KEYS: usize = 20;

@@ -7,9 +7,9 @@ use db::{Connection, DbErr};
 use kernel::Uuid;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _};
 
-use super::Policy;
 use crate::{
     Identity,
+    authentication::sign_in::Policy,
     entity::{client_session, directory_domain, session, user},
     error::Error,
 };
@@ -47,7 +47,7 @@ pub(crate) async fn enforce(identity: &Identity, user: Uuid) -> Result<bool, Err
 /// Ends the sessions of a user that began without SSO, and the tokens that applications got in such sessions.
 ///
 /// Event: `identity.session.logout.v1`, for each session and application.
-pub(super) async fn end_other_sessions(identity: &Identity, user: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn end_other_sessions(identity: &Identity, user: Uuid) -> Result<(), DbErr> {
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     user::lock(&tx, user).await?;

@@ -21,7 +21,7 @@ const MAX_USERS: usize = 500;
 /// Returns those of some users who hold a role at the platform, or an administrative role at an organisation.
 ///
 /// A membership counts even if it is not active, because it can become so. Needs the scope `clients.read`.
-pub(crate) async fn find_administrators(
+pub(crate) async fn find(
     service: &Organisations,
     call: &Call,
     request: FindAdministratorsRequest,

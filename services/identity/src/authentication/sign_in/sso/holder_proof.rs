@@ -7,10 +7,9 @@ use db::{Connection, DbErr, Transaction};
 use kernel::Uuid;
 use secrecy::SecretString;
 
-use super::Challenge;
 use crate::{
     Identity,
-    authentication::{passwords::lockout::Attempt, sessions::methods::Method},
+    authentication::{passwords::lockout::Attempt, sessions::methods::Method, sign_in::Challenge},
     domain::required_factors::Step,
     entity::{directory_conflict, linked_identity, user},
     error::Error,
@@ -18,7 +17,7 @@ use crate::{
 };
 
 /// Verifies the password. Anybody at the provider can begin such a challenge, so it counts like a sign-in.
-pub(super) async fn verify_password(
+pub(crate) async fn verify_password(
     identity: &Identity,
     device: &Device,
     user: &user::Model,
@@ -58,7 +57,7 @@ pub(crate) async fn prove_by_identity(
 }
 
 /// Lists the conflict of a person who can give no proof.
-pub(super) async fn give_up(
+pub(crate) async fn give_up(
     identity: &Identity,
     tx: &Transaction,
     challenge: &Challenge,
@@ -74,7 +73,7 @@ pub(super) async fn give_up(
 }
 
 /// Adds the proofs that an account offers to the view of its challenge.
-pub(super) async fn describe(
+pub(crate) async fn describe(
     connection: &Connection,
     user: &user::Model,
     view: &mut FactorChallenge,

@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Lists the work domains that no directory has any more. Needs `users.manage` at the platform.
-pub(crate) async fn list_work_domains(
+pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
     request: ListWorkDomainsRequest,

@@ -17,7 +17,7 @@ use crate::{
 /// Ends SSO for a domain that no directory has any more, so that its mailboxes count like all others.
 ///
 /// The call is idempotent. Needs `users.manage` at the platform. Event: `identity.directory.changed.v1`.
-pub(crate) async fn release_work_domain(
+pub(crate) async fn release(
     identity: &Identity,
     caller: &Caller,
     request: ReleaseWorkDomainRequest,

@@ -6,11 +6,11 @@ use kernel::{Duration, EmailAddress, PersonName, Uuid};
 use sea_orm::{ActiveModelTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
 
-use super::UpstreamSession;
 use crate::{
     Identity,
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
+        sign_in::UpstreamSession,
     },
     domain::name_parts::with_fitting_parts,
     entity::{
@@ -110,7 +110,7 @@ impl FederatedLogin {
         Ok(ended)
     }
 
-    pub(super) fn claimant(&self) -> Claimant {
+    pub(crate) fn claimant(&self) -> Claimant {
         let [name, email] =
             [&self.name, &self.vouched_email].map(|text| text.as_deref().unwrap_or(""));
         Claimant::of_sign_in(self.directory, &self.subject, name, email)

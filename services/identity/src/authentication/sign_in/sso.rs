@@ -1,0 +1,5 @@
+//! The rules of a sign-in that a directory answers for.
+
+pub(crate) mod holder_proof;
+pub(crate) mod linking;
+pub(crate) mod required;
