@@ -2380,7 +2380,7 @@ diagnosis-deactivated = Das Verzeichnis hat das Konto deaktiviert
 ## Conflicts of a directory
 
 conflict-cause = Diese Person beansprucht das Konto oder seine Adresse. Es kann ihr gehören oder ihrem Vorgänger.
-    .late-delete = Das Verzeichnis hat eine Löschung gesendet, die den früheren oder den jetzigen Benutzer dieser Person meinen kann. Usher hat sie nicht ausgeführt. Ist die Person ausgeschieden, behält sie ihren Zugang, bis Sie entscheiden.
+    .late-delete = Das Verzeichnis hat einen Benutzer gelöscht oder deaktiviert, dem dieses Konto gehören könnte. Das Konto hat auch einen aktiven Benutzer. Daher bleibt der Zugang bestehen, bis Sie entscheiden.
     .deactivation = Das Verzeichnis hat einen Benutzer deaktiviert, der die Adresse dieses Kontos hat, aber nicht mit ihm verknüpft ist. Daher ist das Konto gesperrt, oder seine Einladungen sind angehalten.
 conflict-next = Ist es eine andere Person, legen Sie für sie beim Identitätsanbieter einen eigenen Benutzer mit einer anderen Adresse an.
     .same = Ist es dieselbe Person, korrigieren Sie ihre Benutzer beim Identitätsanbieter, sodass nur einer bleibt.
@@ -2402,8 +2402,9 @@ conflict-same = Dieselbe Person
     .record = Das andere Konto der Person wurde nie benutzt und wird mit seinen direkten Rollen gelöscht. Der Benutzer des Verzeichnisses und seine Gruppen gehen auf { $account } über.
     .button = Konto dieser Person geben
     .sso = Die Person muss sich innerhalb der nächsten 14 Tage mit SSO anmelden.
-    .scim = Der Benutzer des Verzeichnisses wird sofort mit dem Konto verknüpft. In den nächsten 14 Tagen öffnet es außerdem eine SSO-Anmeldung mit seiner bestätigten Adresse.
-    .new-link = Diese Anmeldung ersetzt die jetzige SSO-Verknüpfung des Kontos.
+    .scim = Der Benutzer des Verzeichnisses wird sofort mit dem Konto verknüpft.
+    .new-user = Der jetzige Verzeichnisbenutzer des Kontos wird ersetzt. Damit enden die Rollen aus seinen Gruppen.
+    .new-link = Die SSO-Verknüpfung des Kontos endet, wenn sie der externen ID dieses Benutzers widerspricht.
     .reactivated = Das frühere Verzeichnis der Domain hat das Konto deaktiviert. Das wird aufgehoben, und die Anmeldung ist dann nur mit SSO möglich.
     .address = Die Adresse des Kontos wird { $claimed }, sobald diese frei ist.
 conflict-different = Andere Person

@@ -2380,7 +2380,7 @@ diagnosis-deactivated = The directory has deactivated the account
 ## Conflicts of a directory
 
 conflict-cause = This person wants the account, or its address. They may be its holder, or the holder’s successor.
-    .late-delete = The directory has sent a deletion, which may mean this person’s earlier user or their current one. Usher has not applied it. If the person has left, they keep their access until you decide.
+    .late-delete = The directory has deleted or deactivated a user who may be this account’s holder. The account also has an active user, so its holder keeps their access until you decide.
     .deactivation = The directory has deactivated a user who has this account’s address, but is not bound to it. So the account is suspended, or its invitations are held.
 conflict-next = If this is a different person, create a user of their own at the identity provider, with another address.
     .same = If this is the same person, correct their users at the identity provider, so that only one remains.
@@ -2402,8 +2402,9 @@ conflict-same = Same person
     .record = The person’s other account was never used, and is deleted with its direct roles. The directory’s user and its groups move to { $account }.
     .button = Give the account to this person
     .sso = The person must sign in with SSO within the next 14 days.
-    .scim = The directory’s user is bound to the account at once. Within the next 14 days, one SSO sign-in with the account’s verified address also opens it.
-    .new-link = That sign-in replaces the account’s current SSO link.
+    .scim = The directory’s user is bound to the account at once.
+    .new-user = The account’s present user at the directory is replaced, so the roles from its groups end.
+    .new-link = The account’s SSO link ends if it contradicts that user’s external ID.
     .reactivated = The domain’s earlier directory has deactivated the account. That ends, and the account then signs in only with SSO.
     .address = The account’s address becomes { $claimed }, as soon as that is free.
 conflict-different = Different person

@@ -22,7 +22,7 @@ fn row(id: &str, is_suggested: bool) -> VouchableAccount {
 }
 
 #[tokio::test]
-async fn only_suggested_accounts_are_ticked_and_each_stands_beside_its_claimant() {
+async fn suggested_accounts_are_ticked_beside_their_claimants() {
     let double = owner().await;
     double.change_directory(|directory| directory.id = "d1".to_owned());
     for path in ["", "/conflicts", "/provisioning"] {
@@ -39,7 +39,7 @@ async fn only_suggested_accounts_are_ticked_and_each_stands_beside_its_claimant(
     for text in ["ann@staff.example", "Alan &#60;B&#62;", "opens the account for 14 days"] {
         page.says(text);
     }
-    assert_eq!(page.text.matches(">By address<").count(), 3);
+    assert_eq!(page.text.matches(">By address<").count(), 1);
     page.says("d1/conflicts\">Decide its conflicts");
     page.does_not_say("eve e1");
     page.says("name=\"ticked\" value=\"bob e1\" checked");

@@ -151,10 +151,9 @@ impl World {
             VouchForAccountsRequest { directory_id, vouches }
         )?;
         assert!(vouched.skipped_user_ids.is_empty());
-        let needs_address = row.scim_user.is_none() || !self.truth.identifiers.must_be_equal();
-        self.truth.accounts[index].is_open_to_sso = row.sign_in.is_none() && needs_address;
-        self.truth.accounts[index].is_open_to_scim =
-            row.sign_in.is_none() && row.scim_user.is_none();
+        let is_by_address = row.sign_in.is_none() && row.scim_user.is_none();
+        self.truth.accounts[index].is_open_to_sso |= is_by_address;
+        self.truth.accounts[index].is_open_to_scim |= is_by_address;
         if let Some(claim) = row.sign_in {
             self.truth.note_subject(index, Address::parse(&claim.email));
         }
@@ -232,8 +231,6 @@ impl World {
         if is_claim && is_same && conflict.is_sso {
             self.truth.note_subject(index, Address::parse(&conflict.email));
         }
-        self.truth.accounts[index].is_open_to_sso |=
-            is_claim && is_same && !conflict.is_sso && !self.truth.identifiers.must_be_equal();
         Ok(())
     }
 

@@ -59,6 +59,7 @@ impl Question {
         let is_linked = account.directory_id == self.place.directory.id;
         let is_provisioned = account.provisioned_by_id == self.place.directory.id;
         let is_active_user = !conflict.is_sso && !conflict.is_inactive;
+        let has_bound_user = is_provisioned && !is_deactivated(account);
         let is_refused_leaver = conflict.is_sso && is_deactivated(account);
         let effects = match conflict.kind() {
             Kind::LateDelete if is_same => vec![(true, "conflict-left.deactivates")],
@@ -70,6 +71,7 @@ impl Question {
                 (conflict.is_sso, "conflict-same.sso"),
                 (is_active_user, "conflict-same.scim"),
                 (is_active_user && is_linked, "conflict-same.new-link"),
+                (is_active_user && has_bound_user, "conflict-same.new-user"),
                 (is_active_user && conflict.email != account.email, "conflict-same.address"),
                 (conflict.own_account.is_some(), "conflict-same.record"),
                 (account.email_unverified, "conflict-same.unverified"),

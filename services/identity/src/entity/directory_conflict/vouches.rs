@@ -1,6 +1,7 @@
 //! A vouch is the platform owner's word that an account belongs to a person of a directory. It is a decided conflict.
 //!
-//! It names one claimant, or else whoever comes with the account's address. The first binding uses it up.
+//! A vouch names one sign-in or SCIM user. If nobody wants the account yet, it names the account's address instead, and
+//! counts only while the account has no conflict. The first binding uses a vouch up.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::{Connection, Transaction};
@@ -13,7 +14,7 @@ use crate::entity::{domain_claim, scim_user::exact_hash, user};
 /// Time for which a vouch, or *Same person*, opens an account.
 pub(crate) const VOUCH_LIFETIME: Duration = Duration::days(14);
 
-/// Returns the hash of a vouch for whoever has an address, in SSO or in SCIM.
+/// Returns the hash under which a vouch by address is stored. SSO and SCIM each have their own.
 pub(crate) fn address_hash(is_sso: bool, email: &str) -> Vec<u8> {
     exact_hash(&format!("address {is_sso} {email}"))
 }
@@ -43,13 +44,25 @@ pub(crate) async fn find_account(
     let own = valid(claimant.directory, now).filter(Column::ClaimantHash.is_in(hashes(claimant)));
     for vouch in own.order_by_desc(Column::AttemptedAt).all(connection).await? {
         if let Some(account) = user::Entity::find_by_id(vouch.account_id).one(connection).await?
-            && (vouch.claimant_hash == claimant.hash() || account.email == claimant.email)
+            && (vouch.claimant_hash == claimant.hash()
+                || account.email == claimant.email && !super::names(connection, &account).await?)
             && domain_claim::may_act(connection, claimant.directory, &account).await?
         {
             return Ok(Some(account));
         }
     }
     Ok(None)
+}
+
+/// Returns true if a vouch for an account names this person, and not only their address.
+pub(crate) async fn is_for_person(
+    connection: &Connection,
+    claimant: &Claimant,
+    account: Uuid,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let own = valid(claimant.directory, now).filter(Column::ClaimantHash.eq(claimant.hash()));
+    Ok(own.filter(Column::AccountId.eq(account)).one(connection).await?.is_some())
 }
 
 /// Stores a vouch, in place of the conflict with the same hash.

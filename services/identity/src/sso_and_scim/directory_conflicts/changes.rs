@@ -2,7 +2,7 @@
 
 use db::Transaction;
 use kernel::{EmailAddress, Uuid};
-use sea_orm::{EntityTrait as _, IntoActiveModel as _, QuerySelect as _, sea_query::LockType};
+use sea_orm::{QuerySelect as _, sea_query::LockType};
 use service::Caller;
 
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
         authenticators::sign_in_methods::remove_links, factors::reset_state,
         passwords::hashing::random_hash,
     },
-    domain::identifiers::{are_equal, differ, stable},
+    domain::identifiers::{are_equal, differ},
     entity::{
         directory, directory_binding,
         directory_conflict::{self, vouches},
@@ -109,20 +109,19 @@ impl<'a> Change<'a> {
         self.end_subject().await
     }
 
-    /// Lets the person of a SCIM user, for whom the caller has vouched, sign in with SSO.
-    ///
-    /// A subject that contradicts the user's `externalId` ends. Any other stays, and then no address opens the account.
-    pub(super) async fn admit_user(&mut self, external_id: &str, email: &str) -> Result<(), Error> {
+    /// Opens the account to the SCIM user that has this hash, and ends a subject that contradicts its `externalId`.
+    pub(super) async fn vouch_for_user(
+        &mut self,
+        hash: Vec<u8>,
+        external_id: &str,
+    ) -> Result<(), Error> {
+        self.vouch(hash).await?;
         let known =
             Candidate::read(self.tx, self.directory, self.account.clone()).await?.stable_id()?;
         let subject = self.account.subject_at(self.directory);
         let has_equal_ids = self.requires_equal_ids || are_equal(subject, known.as_deref());
-        if has_equal_ids && stable(external_id).is_some() {
-            if differ(subject, Some(external_id)) {
-                self.end_subject().await?;
-            }
-        } else if subject.is_none() {
-            self.vouch(vouches::address_hash(true, email)).await?;
+        if has_equal_ids && differ(subject, Some(external_id)) {
+            self.end_subject().await?;
         }
         Ok(())
     }
@@ -189,11 +188,7 @@ impl<'a> Change<'a> {
         scim_user::delete_all(tx, directory, &[self.account.id], now).await?;
         let is_waiting = wanted.has_active_user() && !wanted.account.is_active_at(directory);
         let Some(record) = wanted.record.clone().filter(|_| is_waiting) else { return Ok(None) };
-        let user_id = waiting_users::create_stand_in(tx, now).await?.id;
-        let scim_id = Some(record.id());
-        let moved = scim_user::Model { user_id, scim_id, bound_external_id: None, ..record };
-        scim_user::Entity::insert(moved.into_active_model()).exec_without_returning(&**tx).await?;
-        Ok(Some(user_id))
+        Ok(Some(waiting_users::move_to_stand_in(tx, record, now).await?))
     }
 
     /// Suspends an account in use in the caller's name, so that no directory can lift that.

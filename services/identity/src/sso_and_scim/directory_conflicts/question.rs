@@ -55,10 +55,12 @@ impl Question {
 
     pub(super) fn can_be_same(&self) -> bool {
         let account = &self.wanted.account;
+        // A user that waits on the account may be another person's, so it is not replaced.
+        let has_room =
+            !self.wanted.has_active_user() || account.is_active_at(self.conflict.directory_id);
         // Two accounts are never merged. But an unused one can give up its SCIM user.
-        let can_move = |own: &Candidate| {
-            !self.conflict.is_sso && !own.account.is_in_use() && !self.wanted.has_active_user()
-        };
+        let can_move =
+            |own: &Candidate| !self.conflict.is_sso && !own.account.is_in_use() && has_room;
         self.conflict.kind() != Kind::Successor
             || !account.is_platform_owner
                 && !account.is_disputed()

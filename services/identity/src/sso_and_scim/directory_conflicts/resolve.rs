@@ -67,8 +67,7 @@ pub(crate) async fn resolve(
             change.vouch_for_subject(conflict.claimant_hash.clone()).await?
         }
         (_, true) => {
-            change.vouch(conflict.claimant_hash.clone()).await?;
-            change.admit_user(&conflict.claimant_id, &conflict.claimant_email).await?;
+            change.vouch_for_user(conflict.claimant_hash.clone(), &conflict.claimant_id).await?
         }
         (_, false) if question.retires() => {
             stand_in = change.retire(&question.wanted, &conflict.claimant_id).await?

@@ -62,22 +62,14 @@ async fn open(
     let claims = claims.filter(|claims| claims.etag() == etag && !claims.is_contested(directory));
     let Some(Claims { account, sign_ins, users }) = claims else { return Ok(false) };
     let user = users.first();
+    if let Some((_, user)) = user {
+        change.vouch_for_user(user.hash(), &user.id).await?;
+    }
     if let Some(sign_in) = sign_ins.first() {
         change.vouch_for_subject(sign_in.hash()).await?;
-    }
-    match (user, sign_ins.is_empty()) {
-        (Some((_, user)), has_no_sign_in) => {
-            change.vouch(user.hash()).await?;
-            if has_no_sign_in {
-                change.admit_user(&user.id, &user.email).await?;
-            }
-        }
-        (None, true) => {
-            change.vouch(address_hash(true, &account.email)).await?;
-            change.vouch(address_hash(false, &account.email)).await?;
-        }
-        // The sign-in binds the user that SCIM sends for the person.
-        (None, false) => {}
+    } else if user.is_none() {
+        change.vouch(address_hash(true, &account.email)).await?;
+        change.vouch(address_hash(false, &account.email)).await?;
     }
     let ended = change.finish().await?;
     tx.commit().await?;

@@ -9,6 +9,7 @@ use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use super::{
     outcome::Refusal,
     user_writes::{Update, Write, Written},
+    waiting_users,
 };
 use crate::{
     accounts::users::{activation, suspension::lift_cause},
@@ -57,8 +58,16 @@ impl Update<'_> {
             Some(sent) if self.after.active || !stays => stable(sent),
             _ => known,
         };
+        if let Some(earlier) = target.record.take().filter(|_| !stays) {
+            row.replaces_soft_deleted = earlier.parse_record()?.is_soft_deleted();
+            scim_user::Entity::delete_by_id((id, self.directory.id)).exec(&**self.tx).await?;
+            if earlier.is_active {
+                self.require_upgrade().await?;
+                waiting_users::move_to_stand_in(self.tx, earlier, identity.clock.now()).await?;
+            }
+        }
         if !stays
-            && target.account.is_in_use()
+            && target.account.status != Status::Invited
             && scim_user::with_scim_ids(self.tx, self.directory.id, &[id])
                 .one(&**self.tx)
                 .await?
@@ -73,10 +82,6 @@ impl Update<'_> {
             remove_user(self.tx, &own.account, RemovalReason::ReplacedBy(id), now).await?;
             publish_change(identity, self.tx, own.account.id, UserChange::Disposed, None, Some(id))
                 .await?;
-        }
-        if let Some(earlier) = target.record.take().filter(|_| !stays) {
-            row.replaces_soft_deleted = earlier.parse_record()?.is_soft_deleted();
-            scim_user::Entity::delete_by_id((id, self.directory.id)).exec(&**self.tx).await?;
         }
 
         let mut written = Written { row, ..Written::default() };

@@ -130,15 +130,17 @@ impl Update<'_> {
         self.save(account, &["provisioned_by_id"]).await
     }
 
-    /// Stops the other accounts that may be the leaver's, unless an active user is bound to them. `own` holds the user,
-    /// who may have waited for another address than their present ones.
+    /// Stops the other accounts that may be the leaver's. `own` holds the user, and `earlier` has held it so far.
     ///
-    /// An account in use is suspended, with a conflict. An unused one is held. Returns the sessions that have ended.
+    /// An account in use is suspended, with a conflict. An unused one is held. One that has another active user stays
+    /// as it is, and gets a conflict only if the leaver has waited for it. Returns the sessions that have ended.
     pub(super) async fn reach_addresses(
         &self,
         own: Uuid,
-        awaited: Option<String>,
+        earlier: Option<Candidate>,
     ) -> Result<Vec<Uuid>, Refusal> {
+        let has_waited = earlier.as_ref().is_some_and(Candidate::is_stand_in);
+        let awaited = earlier.and_then(|earlier| earlier.record?.waits_for);
         let directory = self.directory.id;
         let sent = self.after.external_id.as_deref().unwrap_or_default();
         let identified = find_identified(self.tx, directory, sent).await?;
@@ -146,7 +148,7 @@ impl Update<'_> {
         let holders = db::by_keys::<user::Entity, _>(
             self.tx,
             &[Column::Email],
-            self.addresses().into_iter().chain(awaited),
+            self.addresses().into_iter().chain(awaited.clone()),
         );
         ids.extend(holders.all(&**self.tx).await?.iter().map(|account| account.id));
         ids.remove(&own);
@@ -158,11 +160,16 @@ impl Update<'_> {
             else {
                 continue;
             };
-            // An account that this directory provisions has an active user, or is deactivated already.
             if account.is_platform_owner
-                || account.provisioned_by == Some(directory)
+                || account.is_deactivated_by(directory)
                 || !domain_claim::may_act(self.tx, directory, &account).await?
             {
+                continue;
+            }
+            if account.is_active_at(directory) {
+                if has_waited && awaited.as_ref() == Some(&account.email) {
+                    self.ask_whether_left(Kind::LateDelete, &account).await?;
+                }
                 continue;
             }
             if !account.is_in_use() {
@@ -171,17 +178,15 @@ impl Update<'_> {
                 continue;
             }
             ended.extend(self.suspend_leaver(&mut account, None).await?);
-            let clock = &self.call.identity.clock;
-            let claimant = self.claimant();
-            let conflict = directory_conflict::Model::of_leaver(
-                clock,
-                Kind::Deactivation,
-                &claimant,
-                &account,
-            );
-            directory_conflict::store(self.tx, conflict).await?;
+            self.ask_whether_left(Kind::Deactivation, &account).await?;
         }
         Ok(ended)
+    }
+
+    async fn ask_whether_left(&self, kind: Kind, account: &user::Model) -> Result<(), DbErr> {
+        let clock = &self.call.identity.clock;
+        let conflict = directory_conflict::Model::of_leaver(clock, kind, &self.claimant(), account);
+        directory_conflict::store(self.tx, conflict).await
     }
 
     /// Frees the unused accounts that are held at the addresses of a user who becomes active.

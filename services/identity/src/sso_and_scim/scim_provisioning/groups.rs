@@ -1,6 +1,6 @@
 //! `/Groups`. The organisation service stores groups, and this service checks their new members.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use api::{
     Reason,
@@ -13,7 +13,10 @@ use api::{
 use kernel::{Uuid, parse_id};
 use prost_types::Timestamp;
 use scim::{GroupChange, GroupFilter, Page};
-use sea_orm::{ColumnTrait as _, Condition, ExprTrait as _, QuerySelect as _, sea_query::Expr};
+use sea_orm::{
+    ColumnTrait as _, Condition, ExprTrait as _, QueryFilter as _, QuerySelect as _,
+    sea_query::Expr,
+};
 use serde_json::Value;
 use service::Peer;
 use tonic::{Code, Status};
@@ -58,13 +61,13 @@ pub(super) async fn list(
     };
     let found = client(call.identity)?.find_groups(request).await.map_err(refusal)?;
     let FindGroupsResponse { groups, total } = found.into_inner();
-    let resources = groups.iter().map(|group| describe(call, group)).collect();
+    let resources = describe(call, groups).await?;
     Ok(Reply::ok(page.response(total.unsigned_abs().into(), resources)))
 }
 
 pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
     let group = find(call, id, call.projection.has_members()).await?;
-    Ok(Reply::ok(describe(call, &group)))
+    Ok(Reply::ok(describe(call, vec![group]).await?.remove(0)))
 }
 
 pub(super) async fn create(call: &Call<'_>, change: GroupChange) -> Result<Reply, Refusal> {
@@ -83,7 +86,7 @@ pub(super) async fn create(call: &Call<'_>, change: GroupChange) -> Result<Reply
     };
     let group = Group { member_ids, ..created.into_inner().group.unwrap_or_default() };
     let id = parse_id(&group.id).unwrap_or_default();
-    Ok(Reply::created(id, describe(call, &group)).with_detail(detail))
+    Ok(Reply::created(id, describe(call, vec![group]).await?.remove(0)).with_detail(detail))
 }
 
 /// Applies a PUT or a PATCH. Only a replacement of all members may read the group.
@@ -234,12 +237,24 @@ async fn refusal_of_name(call: &Call<'_>, status: Status, display_name: Option<S
     refused
 }
 
-fn describe(call: &Call<'_>, group: &Group) -> Value {
+/// Converts groups, whose members are accounts. The provider knows a few of those by another `id`.
+async fn describe(call: &Call<'_>, groups: Vec<Group>) -> Result<Vec<Value>, Refusal> {
+    let mut scim_ids = HashMap::new();
+    if groups.iter().any(|group| !group.member_ids.is_empty()) {
+        let moved = scim_user::of(call.directory).filter(scim_user::Column::ScimId.is_not_null());
+        let moved = moved.all(call.identity.database.read()).await?;
+        scim_ids.extend(moved.iter().map(|user| (user.user_id.to_string(), user.id().to_string())));
+    }
     let time = |at: Option<Timestamp>| at.as_ref().and_then(api::time).unwrap_or_default();
-    let id = parse_id(&group.id).unwrap_or_default();
-    let meta = call.meta(id, time(group.created_at), time(group.updated_at));
-    let Group { display_name, external_id, member_ids, .. } = group;
-    scim::group_json(display_name, external_id, member_ids, &meta, &call.projection)
+    let describe = |group: Group| {
+        let id = parse_id(&group.id).unwrap_or_default();
+        let meta = call.meta(id, time(group.created_at), time(group.updated_at));
+        let Group { display_name, external_id, member_ids, .. } = group;
+        let members = member_ids.into_iter().map(|id| scim_ids.get(&id).cloned().unwrap_or(id));
+        let members = Vec::from_iter(members);
+        scim::group_json(&display_name, &external_id, &members, &meta, &call.projection)
+    };
+    Ok(groups.into_iter().map(describe).collect())
 }
 
 fn texts(ids: &BTreeSet<Uuid>) -> Vec<String> {

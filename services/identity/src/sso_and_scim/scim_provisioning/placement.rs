@@ -5,6 +5,7 @@
 //! | is deactivated | where it is |
 //! | is on an account in use | there. After a reactivation or with another identifier, it needs a binding again |
 //! | has a [binding](crate::foundation::bindings) to an account without an active user | that account |
+//! | is, by a decision, the same person as an account's bound user | that account, in place of that user |
 //! | waits for an account in use that has no active user | there, even after a rename |
 //! | has a free address, or that of an unused account without an active user | a new account, or that one |
 //! | has the address of any other account | it waits |
@@ -136,7 +137,7 @@ impl Update<'_> {
         Ok(vouches::find_account(self.tx, &self.claimant(), now).await?.map(|account| account.id))
     }
 
-    /// Locks another account to which the user has a binding, and that has no active user.
+    /// Locks another account to which the user has a binding, and that has room for it.
     async fn find_bound(&self, own: Option<&Candidate>) -> Result<Option<Candidate>, Refusal> {
         let directory = self.directory.id;
         let sent = self.after.external_id.as_deref().unwrap_or_default();
@@ -147,11 +148,22 @@ impl Update<'_> {
         others.retain(|id| own.is_none_or(|own| own.account.id != *id));
         for id in others {
             let locked = Candidate::lock(self.tx, directory, user::Entity::find_by_id(id)).await?;
-            if let Some(found) = locked.filter(|found| !found.has_active_user()) {
+            if let Some(found) = locked
+                && (!found.has_active_user() || self.replaces_user_of(&found.account).await?)
+            {
                 return Ok(Some(found));
             }
         }
         Ok(None)
+    }
+
+    /// Returns true if the platform owner has said that this user and the account's bound one are the same person.
+    ///
+    /// A provider that has created a user again may never send the earlier one, not even to deactivate it.
+    async fn replaces_user_of(&self, account: &user::Model) -> Result<bool, Refusal> {
+        let now = self.call.identity.clock.now();
+        Ok(account.is_active_at(self.directory.id)
+            && vouches::is_for_person(self.tx, &self.claimant(), account.id, now).await?)
     }
 }
 

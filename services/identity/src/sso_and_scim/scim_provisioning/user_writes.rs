@@ -154,8 +154,7 @@ async fn attempt(
         }
     };
     if !after.active && before.is_none_or(|before| before.active) {
-        let awaited = own.and_then(|own| own.record?.waits_for);
-        let ended = update.reach_addresses(written.row.user_id, awaited).await?;
+        let ended = update.reach_addresses(written.row.user_id, own).await?;
         written.ended.extend(ended);
     }
     let claimant = update.claimant();

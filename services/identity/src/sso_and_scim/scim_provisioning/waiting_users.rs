@@ -12,7 +12,8 @@ use db::{
 use kernel::{Time, Uuid, random_id};
 use sea_orm::{
     ActiveModelTrait as _, ActiveValue::Set, ColumnTrait as _, EntityTrait as _, ExprTrait as _,
-    QueryFilter as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, sea_query::Expr,
+    IntoActiveModel as _, QueryFilter as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    sea_query::Expr,
 };
 use service::Timer;
 
@@ -120,10 +121,24 @@ impl Update<'_> {
     }
 }
 
-pub(crate) async fn create_stand_in(tx: &Transaction, now: Time) -> Result<user::Model, DbErr> {
+async fn create_stand_in(tx: &Transaction, now: Time) -> Result<user::Model, DbErr> {
     let mut row = new_row(&placeholder(random_id()), now);
     row.invited_at = Set(STAND_IN_INVITED_AT);
     row.insert(&**tx).await
+}
+
+/// Stores a user that has lost its account on a new stand-in, and returns that. The user keeps its `id`.
+pub(crate) async fn move_to_stand_in(
+    tx: &Transaction,
+    record: scim_user::Model,
+    now: Time,
+) -> Result<Uuid, DbErr> {
+    let user_id = create_stand_in(tx, now).await?.id;
+    let scim_id = Some(record.id());
+    let moved =
+        scim_user::Model { user_id, scim_id, bound_external_id: None, waits_for: None, ..record };
+    scim_user::Entity::insert(moved.into_active_model()).exec_without_returning(&**tx).await?;
+    Ok(user_id)
 }
 
 /// Lets a user go by its own address at its next match.
@@ -176,7 +191,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
     timer.every(Duration::from_secs(10))
 }
 
-async fn match_freed(identity: &Identity) -> Result<bool, DbErr> {
+pub(super) async fn match_freed(identity: &Identity) -> Result<bool, DbErr> {
     let holders = user::Entity::find()
         .filter(
             Expr::col(user::Column::Email.as_column_ref()).equals(Column::WaitsFor.as_column_ref()),

@@ -51,7 +51,8 @@ pub(crate) async fn erase_account(
     let mut names = Vec::from_iter(records.iter().map(|it| it.user_name.to_lowercase()));
     names.push(user.email.clone());
     erase_mentions(&tx, id, names).await?;
-    erase_waiting_users(identity, &tx, &user.email, user.is_leaver(), by).await?;
+    let has_left = user.status == user::Status::Suspended;
+    erase_waiting_users(identity, &tx, &user.email, has_left, by).await?;
     former_user::remove_user(&tx, user, former_user::RemovalReason::Erased, now).await?;
     publish_change(identity, &tx, id, UserChange::Erased, Some(by), None).await?;
     tx.commit().await?;

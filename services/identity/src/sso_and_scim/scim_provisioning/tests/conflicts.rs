@@ -78,6 +78,12 @@ async fn a_decision_settles_a_user_who_was_reactivated_without_a_stable_id(test_
         assert!(scene.is_suspended(&account.id).await);
     }
     assert!(scene.members().is_empty(), "the leaver's groups do not pass on");
+    let moved = &scene.get("/Users").await.1["Resources"][1]["id"];
+    let group = scene
+        .send("POST /Groups", json!({"displayName": "All", "members": [{"value": moved}]}))
+        .await
+        .1;
+    assert_eq!(group["members"][0]["value"], *moved);
 }
 
 async fn same_person_takes_the_credentials_of_an_unverified_import(test_infra: TestInfra) {

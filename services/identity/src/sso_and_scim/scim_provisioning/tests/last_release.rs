@@ -11,6 +11,7 @@ testkit::on_both_databases!(
     a_deactivation_by_an_earlier_release_does_not_rebind,
     #[long_on_postgres]
     an_address_as_subject_ends_after_a_rename_by_the_last_release,
+    the_upgrade_counts_an_account_as_in_use_that_an_import_has_joined,
     the_end_of_a_link_revives_no_passkey,
     an_older_release_leaves_no_way_in_for_an_intruder_or_a_leaver,
 );
@@ -58,6 +59,25 @@ async fn an_address_as_subject_ends_after_a_rename_by_the_last_release(test_infr
     scene.store(&ann, Column::DirectorySubject, Expr::value(BOB)).await;
     let alan = scene.create(identified(BOB, ALAN)).await;
     assert_eq!(scene.sso(BOB, BOB).await, alan);
+}
+
+async fn the_upgrade_counts_an_account_as_in_use_that_an_import_has_joined(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.create(named(BOB)).await;
+    let ray = scene.create(named(RAY)).await;
+    scene
+        .execute(&format!(
+            "INSERT INTO imported_people (subject_hash, source, user_id, email_hash, account_hash) \
+            SELECT user_name_hash, 'old', id, user_name_hash, user_name_hash \
+            FROM users JOIN scim_users ON user_id = id WHERE email = '{BOB}'"
+        ))
+        .await;
+    let step = include_str!("../../../migration/format_7.sql").split(';');
+    for backfill in step.filter(|statement| statement.contains("UPDATE users")) {
+        scene.execute(backfill).await;
+    }
+    assert_eq!(scene.sso("bob or his successor", BOB).await, REUSED);
+    assert_eq!(scene.sso("ray", RAY).await, ray);
 }
 
 async fn the_end_of_a_link_revives_no_passkey(test_infra: TestInfra) {

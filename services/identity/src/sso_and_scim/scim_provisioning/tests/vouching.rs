@@ -8,6 +8,7 @@ testkit::on_both_databases!(
     a_vouch_binds_only_the_people_who_were_shown,
     #[long_on_postgres]
     a_vouch_for_one_claimant_opens_no_address_to_another,
+    a_conflict_closes_a_vouch_by_address,
     a_vouch_by_address_opens_once_for_sso_and_once_for_scim,
     #[long_on_postgres]
     a_vouch_ends_after_fourteen_days,
@@ -42,8 +43,9 @@ async fn a_vouch_binds_only_the_people_who_were_shown(test_infra: TestInfra) {
 
 async fn a_vouch_for_one_claimant_opens_no_address_to_another(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let ada = scene.prove("ada", ADA).await;
-    scene.adopt_ada("17").await;
+    let ada = scene.adopt_ada("17").await;
+    assert_eq!(scene.sso("alan", ADA).await, PROOF);
+    assert_eq!(scene.prove("ada", ADA).await, ada);
     assert_eq!(scene.sso("alan", ADA).await, REUSED);
     assert_eq!(scene.sso("ada", ADA).await, ada);
 
@@ -53,6 +55,14 @@ async fn a_vouch_for_one_claimant_opens_no_address_to_another(test_infra: TestIn
     assert_ne!(scene.create(named(BOB)).await, bob);
     assert_eq!(scene.sso("bob", BOB).await, bob);
     assert!(scene.is_provisioned(&bob).await);
+}
+
+async fn a_conflict_closes_a_vouch_by_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.vouch_for(&scene.ada).await;
+    assert_eq!(scene.create(named(ADA)).await, scene.ada);
+    scene.create(json!({"userName": "alan", "emails": [{"value": ADA}]})).await;
+    assert_eq!(scene.sso("alan", ADA).await, PROOF);
 }
 
 async fn a_vouch_by_address_opens_once_for_sso_and_once_for_scim(test_infra: TestInfra) {

@@ -1,6 +1,7 @@
 //! SCIM users that wait for a binding, or for their address.
 
 use super::{ConflictDecision::*, DirectoryConflictKind as Kind, *};
+use crate::{Identity, sso_and_scim::scim_provisioning::waiting_users};
 
 testkit::on_both_databases!(
     a_waiting_user_is_kept_and_bound_by_the_holders_sign_in,
@@ -12,6 +13,12 @@ testkit::on_both_databases!(
     two_users_for_one_address_wait_for_a_decision,
     #[long_on_postgres]
     a_second_user_gets_no_account_that_has_an_active_one,
+    only_a_decision_lets_a_new_user_replace_a_bound_one,
+    #[long_on_postgres]
+    a_leaver_who_has_waited_for_a_bound_account_lists_a_conflict,
+    the_timer_gives_a_user_the_address_that_staff_have_freed,
+    #[long_on_postgres]
+    the_erasure_of_a_leaver_keeps_their_successor,
     #[long_on_postgres]
     a_renamed_user_keeps_waiting_for_a_decision,
     a_rename_to_a_taken_address_waits,
@@ -112,7 +119,6 @@ async fn two_users_for_one_address_wait_for_a_decision(test_infra: TestInfra) {
     let bound = scene.get(&format!("/Users/{ada}")).await.1;
     assert_eq!(bound["userName"], conflict.display_name);
     assert_eq!(scene.status().await.waiting_users, 1);
-    assert!(scene.conflicts().await.iter().all(|conflict| !conflict.can_be_same));
 }
 
 async fn a_second_user_gets_no_account_that_has_an_active_one(test_infra: TestInfra) {
@@ -121,12 +127,69 @@ async fn a_second_user_gets_no_account_that_has_an_active_one(test_infra: TestIn
     let second = scene.create(at("alan", BOB)).await;
     assert_ne!(second, bob);
     assert_eq!(scene.questions().await, [(Kind::Successor, bob.clone())]);
-    assert_eq!(scene.resolve(SamePerson).await, "CONFLICT_NOT_RESOLVED");
     assert_eq!(scene.sso("bob or alan", BOB).await, REUSED);
 
     assert_eq!(scene.patch(&second, at("alan", RAY)).await, 200);
     assert_eq!(scene.sso("alan", RAY).await, second);
     assert_eq!(scene.get(&format!("/Users/{bob}")).await.1["userName"], BOB);
+}
+
+async fn only_a_decision_lets_a_new_user_replace_a_bound_one(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.employ(BOB, ANN, "b").await;
+    scene.create_group(&bob).await;
+    scene.vouch_for(&bob).await;
+    let again = scene.create(at("again", BOB)).await;
+    assert_ne!(again, bob, "a vouch by address replaces no user");
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    for (id, user_name) in [(&bob, BOB), (&again, "again")] {
+        let user = scene.get(&format!("/Users/{id}")).await.1;
+        assert_eq!([&user["id"], &user["userName"]], [id, user_name]);
+    }
+    assert_eq!(scene.delete(&bob).await, 204, "the provider cleans up");
+    assert!(scene.members().is_empty(), "the earlier user's groups end");
+    assert_eq!(scene.questions().await, []);
+    assert_eq!(scene.sso("b", BOB).await, bob);
+    assert_eq!(scene.set_active(&again, false).await, 200);
+    assert!(scene.is_suspended(&bob).await);
+
+    // The reactivated user waits on the account, and may be a successor's.
+    scene.set_active(&again, true).await;
+    scene.create(at("third", BOB)).await;
+    let third = scene.conflicts().await.into_iter().find(|it| it.display_name == "third");
+    assert!(!third.unwrap().can_be_same);
+}
+
+async fn a_leaver_who_has_waited_for_a_bound_account_lists_a_conflict(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.employ(BOB, "bob", "b").await;
+    let again = scene.create(at("again", BOB)).await;
+    assert_eq!(scene.set_active(&again, false).await, 200);
+    assert!(!scene.is_suspended(&bob).await);
+    assert_eq!(scene.questions().await, [(Kind::LateDelete, bob.clone())]);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert!(scene.is_suspended(&bob).await);
+}
+
+async fn the_timer_gives_a_user_the_address_that_staff_have_freed(test_infra: TestInfra) {
+    let scene = Scene::on(TestService::without_timers(test_infra).await).await;
+    let fixture = &scene.fixture;
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+    let match_freed = async || waiting_users::match_freed(&identity).await.unwrap();
+    let waiting = scene.create(named(ADA)).await;
+    assert!(!match_freed().await);
+    scene.store(&scene.ada, user::Column::Email, Expr::value(NEW)).await;
+    assert!(match_freed().await);
+    assert_eq!(scene.user(&waiting).await.email, ADA);
+    assert!(!match_freed().await);
+}
+
+async fn the_erasure_of_a_leaver_keeps_their_successor(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.suspend(&scene.ada).await;
+    let successor = scene.create(named(ADA)).await;
+    scene.erase(&scene.ada).await;
+    assert_eq!(scene.get(&format!("/Users/{successor}")).await.0, 200);
 }
 
 async fn a_renamed_user_keeps_waiting_for_a_decision(test_infra: TestInfra) {
