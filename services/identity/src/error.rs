@@ -194,7 +194,7 @@ pub(crate) enum Error {
     ConflictNotFound,
     #[error("this decision would not resolve the conflict; see can_be_same and can_be_different")]
     ConflictNotResolved,
-    #[error("somebody else may read this mailbox; resolve the account's conflict first")]
+    #[error("the account's holder may have left; resolve the account's conflict first")]
     ConflictOpen,
     #[error("you cannot search a directory at this organisation; use whole addresses")]
     DirectorySearchOff,

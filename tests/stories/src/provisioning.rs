@@ -117,10 +117,10 @@ impl Provisioning {
         vouch_as(&self.owner, self.identity.clone(), &self.directory, account).await;
     }
 
-    /// Returns the present `id` of a SCIM user. Once the user is bound, that is their account's.
-    pub async fn account_of(&self, user: &str) -> String {
-        let user = self.scim.get(&format!("/Users/{user}")).await.expect(200);
-        user["id"].as_str().expect("an id").to_owned()
+    /// Returns true if a SCIM user of the directory is bound to an account.
+    pub async fn provisions(&self, account: &str) -> bool {
+        let user = self.owner.get(&format!("/api/users/{account}")).await.expect(200);
+        user["provisioned_by_id"] == self.directory
     }
 
     /// Returns the first hundred open conflicts.

@@ -287,6 +287,7 @@ pub(crate) const OWN_APPLICATION_ACCESS: &[Row] =
 pub(crate) const USER: &[Row] = &[
     (Reason(LastOwner), "actions", "user-last-owner"),
     (Reason(DeactivatedByDirectory), "actions", "problem-deactivated-by-directory"),
+    (Reason(ConflictNotResolved), "actions", "user-may-have-left"),
     (Reason(UserNotEnrolled), "actions", "user-not-enrolled"),
     (Reason(FactorNotFound), "actions", "factor-gone"),
     (Reason(NoSecondAdministrator), "actions", "factor-reset-alone"),

@@ -44,7 +44,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[CredentialsInvalid, PermissionMissing, UserNotFound, PhoneConfirmed])
             .refuses(&[SecondFactorRequired, DirectoryRequired, PlatformOwner, UserNotEnrolled])
-            .refuses(&[EmailTaken, DeactivatedByDirectory, TooManyAttempts])
+            .refuses(&[EmailTaken, DeactivatedByDirectory, ConflictNotResolved, TooManyAttempts])
             .handle(update),
         Operation::delete("/api/users/{id}", 204)
             .named("eraseUser", "Delete an account permanently")

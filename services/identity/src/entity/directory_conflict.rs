@@ -135,13 +135,22 @@ impl Model {
 
 /// Returns true if an open conflict names an account.
 pub(crate) async fn names(connection: &Connection, account: &user::Model) -> Result<bool, DbErr> {
+    Ok(!open_kinds(connection, account).await?.is_empty())
+}
+
+/// Returns the kind of each open conflict about an account.
+pub(crate) async fn open_kinds(
+    connection: &Connection,
+    account: &user::Model,
+) -> Result<Vec<Kind>, DbErr> {
     let about = Entity::find().filter(Column::AccountId.eq(account.id));
+    let mut kinds = Vec::new();
     for conflict in about.filter(Column::IsSamePerson.is_null()).all(connection).await? {
         if conflict.is_open(connection, account).await? {
-            return Ok(true);
+            kinds.push(conflict.kind());
         }
     }
-    Ok(false)
+    Ok(kinds)
 }
 
 /// Returns true if a directory has reported that the holder of an account may have left, and nobody has answered.

@@ -29,8 +29,7 @@ pub(crate) struct Model {
     pub bound_external_id: Option<String>,
     /// The address of the other account that the user wants.
     pub waits_for: Option<String>,
-    /// Set after a decision has taken a user off an account: that user keeps the account's `id`, so the account's next
-    /// user gets another.
+    /// The SCIM `id`, if the user has moved here, or if one that has moved away keeps the account's.
     pub scim_id: Option<Uuid>,
     /// See [`caseless_hash`].
     pub email_hash: Option<Vec<u8>>,

@@ -21,7 +21,7 @@ ALTER TABLE scim_users ADD COLUMN waits_for text;
 CREATE INDEX scim_users_waiting ON scim_users (waits_for, directory_id) WHERE waits_for IS NOT NULL;
 -- The SCIM `id` of a user, if it is not that of its account.
 ALTER TABLE scim_users ADD COLUMN scim_id uuid;
-CREATE INDEX scim_users_scim_id ON scim_users (directory_id, scim_id) WHERE scim_id IS NOT NULL;
+CREATE INDEX scim_users_scim_id ON scim_users (scim_id, directory_id) WHERE scim_id IS NOT NULL;
 
 -- Null means the default for the issuer. The values 2 and 3 are what 0.6.0 has learned, or was told.
 ALTER TABLE directories ADD COLUMN requires_equal_ids boolean;

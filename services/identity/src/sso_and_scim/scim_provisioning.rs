@@ -9,7 +9,7 @@
 //! | `waiting_users` | the users without a binding |
 //! | `deactivation` | the suspension of leavers |
 //! | `late_deletes` | deletions that may mean an earlier user |
-//! | `moved_records` | the earlier `id` of a user whose record has moved to another account |
+//! | `moved_records` | the `id` of a user whose record has moved to another account |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
 

@@ -21,8 +21,7 @@ async fn a_deactivation_after_a_rollback_suspends_a_waiting_and_a_bound_user() {
     // The provider keeps the `id` of its first answer.
     let bound = staff.scim.create_user(BEA, "Bea").await;
     staff.vouch_for(&bea).await;
-    assert_ne!(staff.account_of(&waiting).await, ann);
-    assert_eq!(staff.account_of(&bound).await, bea);
+    assert!(!staff.provisions(&ann).await && staff.provisions(&bea).await);
 
     platform.replace("usher", &last_release()).await;
     for (user, account) in [(&waiting, &ann), (&bound, &bea)] {

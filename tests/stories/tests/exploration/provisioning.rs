@@ -9,7 +9,7 @@ use crate::{
     oracle::{Outcome, REUSED_USER, Stop},
     steps::Report,
     truth::{Address, Person, Provider, Random, Record},
-    world::{World, call, trace},
+    world::{World, call, hyphenated, trace},
 };
 
 /// The way in which a record differs from the usual one.
@@ -171,7 +171,11 @@ impl World {
         let Some(id) = answer.body["id"].as_str() else {
             return self.truth.judge_refusal(who, provider, record, answer.status);
         };
-        self.truth.user(who, provider).account = Some(self.truth.position_of(id));
+        let holder = format!(
+            "SELECT hex(user_id) FROM scim_users WHERE hex(ifnull(scim_id, user_id)) = upper(replace('{id}', '-', ''))"
+        );
+        let [holder] = self.services.identity_tables.select(&holder).await.remove(0);
+        self.truth.user(who, provider).account = Some(self.truth.position_of(&hyphenated(&holder)));
         self.truth.note_report(&before, who, provider, record);
         Ok(())
     }

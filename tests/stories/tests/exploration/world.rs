@@ -287,6 +287,6 @@ pub fn trace(detail: std::fmt::Arguments) {
     }
 }
 
-fn hyphenated(hex: &str) -> String {
+pub fn hyphenated(hex: &str) -> String {
     Uuid::parse_str(hex).expect("a UUID").to_string()
 }

@@ -1,7 +1,7 @@
 //! A vouch is the platform owner's word that an account belongs to a person of a directory. It is a decided conflict.
 //!
-//! A vouch names one sign-in or SCIM user. If nobody wants the account yet, it names the account's address instead, and
-//! counts only while the account has no conflict. The first binding uses a vouch up.
+//! A vouch names one sign-in or SCIM user. If nobody wants the account yet, it names the account's address instead.
+//! The first binding uses a vouch up.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::{Connection, Transaction};
@@ -9,7 +9,11 @@ use kernel::{Clock, Duration, Time};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{Claimant, Column, Entity, Model};
-use crate::entity::{domain_claim, scim_user::exact_hash, user};
+use crate::entity::{
+    domain_claim,
+    scim_user::{self, exact_hash},
+    user,
+};
 
 /// Time for which a vouch, or *Same person*, opens an account.
 pub(crate) const VOUCH_LIFETIME: Duration = Duration::days(14);
@@ -45,13 +49,26 @@ pub(crate) async fn find_account(
     for vouch in own.order_by_desc(Column::AttemptedAt).all(connection).await? {
         if let Some(account) = user::Entity::find_by_id(vouch.account_id).one(connection).await?
             && (vouch.claimant_hash == claimant.hash()
-                || account.email == claimant.email && !super::names(connection, &account).await?)
+                || opens_by_address(connection, claimant, &account).await?)
             && domain_claim::may_act(connection, claimant.directory, &account).await?
         {
             return Ok(Some(account));
         }
     }
     Ok(None)
+}
+
+/// Returns false once Usher has a sign that the account's address has passed on: a conflict, or a renamed user.
+async fn opens_by_address(
+    connection: &Connection,
+    claimant: &Claimant,
+    account: &user::Model,
+) -> Result<bool, DbErr> {
+    let user = scim_user::Entity::find_by_id((account.id, claimant.directory));
+    let renamed = user.filter(scim_user::Column::WaitsFor.is_not_null());
+    Ok(account.email == claimant.email
+        && renamed.one(connection).await?.is_none()
+        && !super::names(connection, account).await?)
 }
 
 /// Returns true if a vouch for an account names this person, and not only their address.

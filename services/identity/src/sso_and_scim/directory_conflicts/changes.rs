@@ -161,6 +161,10 @@ impl<'a> Change<'a> {
         if !self.account.has_cause(Cause::Directory) {
             directory_binding::note_leaver(&mut self.account, wanted.stable_id()?.as_deref());
         }
+        // The account's user may be the claimant's, whose identifier must never lead here again.
+        if self.account.has_left_as(claimant_id) {
+            directory_binding::note_leaver(&mut self.account, None);
+        }
         let earlier_causes = self.account.causes();
         self.suspend().await?;
         match self.account.provisioned_by {

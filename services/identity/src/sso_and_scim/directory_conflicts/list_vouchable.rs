@@ -68,9 +68,13 @@ pub(crate) async fn list_vouchable(
     let describe = |claims: Claims| {
         let Claims { account, sign_ins, users } = &claims;
         let is_contested = claims.is_contested(directory);
+        let by_address = [true, false].map(|is_sso| vouches::address_hash(is_sso, &account.email));
         let vouched_at = earlier
             .iter()
-            .filter(|vouch| vouch.account_id == account.id)
+            .filter(|vouch| {
+                vouch.account_id == account.id && by_address.contains(&vouch.claimant_hash)
+            })
+            .filter(|_| !is_contested && sign_ins.is_empty())
             .map(|vouch| vouch.attempted_at);
         VouchableAccount {
             sign_in: sign_ins.first().filter(|_| !is_contested).map(claim),

@@ -66,14 +66,11 @@ impl Update<'_> {
                 waiting_users::move_to_stand_in(self.tx, earlier, identity.clock.now()).await?;
             }
         }
-        if !stays
-            && target.account.status != Status::Invited
-            && scim_user::with_scim_ids(self.tx, self.directory.id, &[id])
-                .one(&**self.tx)
-                .await?
-                .is_some()
-        {
-            row.scim_id = Some(stored.map_or_else(random_id, scim_user::Model::id));
+        if let Some(moved) = stored.filter(|_| !stays) {
+            row.scim_id = Some(moved.id());
+        } else if !stays && target.account.status != Status::Invited {
+            let earlier = scim_user::with_scim_ids(self.tx, self.directory.id, &[id]);
+            row.scim_id = earlier.one(&**self.tx).await?.map(|_| random_id());
         }
         if let Some(own) = own.as_ref().filter(|_| !stays) {
             // The organisation service moves the groups when it learns of this removal.

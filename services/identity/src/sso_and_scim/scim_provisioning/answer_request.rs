@@ -133,7 +133,7 @@ async fn log(
         requested_at: now,
         method: method.to_owned(),
         endpoint: endpoint.to_owned(),
-        resource_id: reply.created.or(named_id),
+        resource_id: reply.account.or(reply.created).or(named_id),
         status: reply.status.into(),
         detail: reply.detail.to_owned(),
         conflict_id: reply.conflict,

@@ -133,13 +133,13 @@ impl Update<'_> {
     /// Stops the other accounts that may be the leaver's. `own` holds the user, and `earlier` has held it so far.
     ///
     /// An account in use is suspended, with a conflict. An unused one is held. One that has another active user stays
-    /// as it is, and gets a conflict only if the leaver has waited for it. Returns the sessions that have ended.
+    /// as it is, and gets a conflict only if the leaver had no account. Returns the sessions that have ended.
     pub(super) async fn reach_addresses(
         &self,
         own: Uuid,
         earlier: Option<Candidate>,
     ) -> Result<Vec<Uuid>, Refusal> {
-        let has_waited = earlier.as_ref().is_some_and(Candidate::is_stand_in);
+        let had_no_account = earlier.as_ref().is_some_and(Candidate::is_stand_in);
         let awaited = earlier.and_then(|earlier| earlier.record?.waits_for);
         let directory = self.directory.id;
         let sent = self.after.external_id.as_deref().unwrap_or_default();
@@ -148,7 +148,7 @@ impl Update<'_> {
         let holders = db::by_keys::<user::Entity, _>(
             self.tx,
             &[Column::Email],
-            self.addresses().into_iter().chain(awaited.clone()),
+            self.addresses().into_iter().chain(awaited),
         );
         ids.extend(holders.all(&**self.tx).await?.iter().map(|account| account.id));
         ids.remove(&own);
@@ -167,7 +167,7 @@ impl Update<'_> {
                 continue;
             }
             if account.is_active_at(directory) {
-                if has_waited && awaited.as_ref() == Some(&account.email) {
+                if had_no_account {
                     self.ask_whether_left(Kind::LateDelete, &account).await?;
                 }
                 continue;

@@ -237,13 +237,20 @@ async fn refusal_of_name(call: &Call<'_>, status: Status, display_name: Option<S
     refused
 }
 
-/// Converts groups, whose members are accounts. The provider knows a few of those by another `id`.
+/// Converts groups, whose members are accounts. The provider knows those whose user has moved by another `id`.
 async fn describe(call: &Call<'_>, groups: Vec<Group>) -> Result<Vec<Value>, Refusal> {
+    use scim_user::Column::{DirectoryId, ScimId, UserId};
+
+    let database = call.identity.database.read();
+    let members = groups.iter().flat_map(|group| &group.member_ids);
+    let members = BTreeSet::from_iter(members.filter_map(|id| parse_id(id).ok()));
     let mut scim_ids = HashMap::new();
-    if groups.iter().any(|group| !group.member_ids.is_empty()) {
-        let moved = scim_user::of(call.directory).filter(scim_user::Column::ScimId.is_not_null());
-        let moved = moved.all(call.identity.database.read()).await?;
-        scim_ids.extend(moved.iter().map(|user| (user.user_id.to_string(), user.id().to_string())));
+    for part in Vec::from_iter(members).chunks(PART) {
+        let keys = part.iter().map(|id| (*id, call.directory));
+        let users = db::by_keys::<scim_user::Entity, _>(database, &[UserId, DirectoryId], keys);
+        let moved = users.filter(ScimId.is_not_null()).select_only().columns([UserId, ScimId]);
+        let moved: Vec<(Uuid, Uuid)> = moved.into_tuple().all(database).await?;
+        scim_ids.extend(moved.iter().map(|(account, id)| (account.to_string(), id.to_string())));
     }
     let time = |at: Option<Timestamp>| at.as_ref().and_then(api::time).unwrap_or_default();
     let describe = |group: Group| {

@@ -1,6 +1,7 @@
-//! A user's SCIM `id` is that of their account, and changes when their record moves to another one.
+//! A user's SCIM `id` is that of their first account, and stays when their record moves to another one.
 //!
-//! The provider keeps sending the earlier `id`. If that got 404, the person's deactivation would be lost.
+//! Releases up to 0.6.0 have changed the `id` at a move, but providers keep sending the first one. If that got 404, the
+//! person's deactivation would be lost. So the `id` of a replaced account also leads to its successor.
 
 use std::collections::BTreeSet;
 
@@ -64,8 +65,9 @@ async fn follow_all(
             let successor =
                 removed.iter().find(|former| former.id == id).and_then(|former| former.replaced_by);
             replaced.extend(successor.map(|_| id));
-            let present = successor.unwrap_or(id);
-            ids.insert(account_of(id).or(account_of(present)).unwrap_or(present));
+            // If a user has taken the successor's `id` away, two users could be meant, so neither is.
+            let successor = successor.filter(|successor| account_of(*successor).is_none());
+            ids.insert(account_of(id).or(successor).unwrap_or(id));
         }
     }
     Ok(replaced)

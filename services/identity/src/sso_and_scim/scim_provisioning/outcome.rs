@@ -20,6 +20,8 @@ pub(super) struct Reply {
     pub body: Option<Value>,
     /// The resource that the request has created.
     pub created: Option<Uuid>,
+    /// For the request log: the account that holds the user.
+    pub account: Option<Uuid>,
     /// For the request log: the reason of a refusal, or a note on the effect.
     pub detail: &'static str,
     /// For the request log: see [`Refusal::conflict`].
@@ -46,6 +48,10 @@ impl Reply {
         let retry_after_seconds = if error.status == 503 { RETRY_AFTER_SECONDS } else { 0 };
         let reply = Self::ok(error.body());
         Self { status: error.status, detail: error.detail, retry_after_seconds, ..reply }
+    }
+
+    pub(super) fn with_account(self, account: Uuid) -> Self {
+        Self { account: Some(account), ..self }
     }
 
     pub(super) fn with_detail(self, detail: &'static str) -> Self {

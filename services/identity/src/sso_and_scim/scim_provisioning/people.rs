@@ -54,12 +54,14 @@ pub(super) async fn list(
 
 pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
     let row = Entity::find_by_id((id, call.directory)).one(call.identity.database.read()).await?;
-    Ok(Reply::ok(describe(call, &row.ok_or(scim::Error::not_found())?)?))
+    Ok(Reply::ok(describe(call, &row.ok_or(scim::Error::not_found())?)?).with_account(id))
 }
 
 pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
     let Written { row, detail, .. } = write(call, Write::Create(record)).await?;
-    Ok(Reply::created(row.id(), describe(call, &row)?).with_detail(detail))
+    Ok(Reply::created(row.id(), describe(call, &row)?)
+        .with_account(row.user_id)
+        .with_detail(detail))
 }
 
 /// Applies a PUT or a PATCH.
@@ -69,7 +71,7 @@ pub(super) async fn change(
     change: &UserChange,
 ) -> Result<Reply, Refusal> {
     let Written { row, detail, .. } = write(call, Write::Change(id, change)).await?;
-    Ok(Reply::ok(describe(call, &row)?).with_detail(detail))
+    Ok(Reply::ok(describe(call, &row)?).with_account(row.user_id).with_detail(detail))
 }
 
 /// Deactivates a user, removes them from all groups, and deletes their record. The account is not erased.
@@ -81,7 +83,7 @@ pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> 
     tx.commit().await?;
     if is_deferred {
         let detail = "This may mean an earlier user. The account stays active, with a conflict.";
-        return Ok(Reply::no_content().with_detail(detail));
+        return Ok(Reply::no_content().with_account(id).with_detail(detail));
     }
     let Written { detail, .. } = write(call, Write::Close(id)).await?;
     groups::leave_groups(call.identity, call.directory, id).await?;
@@ -93,7 +95,7 @@ pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> 
     }
     scim_user::delete_all(&tx, call.directory, &[id], call.identity.clock.now()).await?;
     tx.commit().await?;
-    Ok(Reply::no_content().with_detail(detail))
+    Ok(Reply::no_content().with_account(id).with_detail(detail))
 }
 
 /// Deactivates a user as a request of their directory would.

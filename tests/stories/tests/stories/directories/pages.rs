@@ -133,7 +133,7 @@ async fn an_unverified_import_is_bound_once_the_owner_has_seen_what_passes() {
     let mut import = Process::start(&folder, "users", &arguments, &[]);
     assert!(import.exit().await.success(), "{}", import.stderr());
     let staff = Provisioning::at(&scene.platform).await;
-    let waiting = staff.scim.create_user(GRACE, "Grace Hopper").await;
+    staff.scim.create_user(GRACE, "Grace Hopper").await;
     let refused = sign_in_by_sso(&scene, &staff.issuer, GRACE).await.1;
     assert_says(&refused, 403, "The platform owner can now see this conflict");
 
@@ -151,7 +151,7 @@ async fn an_unverified_import_is_bound_once_the_owner_has_seen_what_passes() {
     assert_says(&owner.submit(link, &form).await, 200, "The person must now sign in again.");
     let page = sign_in_by_sso(&scene, &staff.issuer, GRACE).await.1;
     assert_says(&page, 200, "You sign in with your work account");
-    assert_eq!(staff.account_of(&waiting).await, conflict.account.expect("an account").id);
+    assert!(staff.provisions(&conflict.account.expect("an account").id).await);
 }
 
 /// Returns the value of the first attribute that begins with this markup.

@@ -36,7 +36,7 @@ async fn a_company_that_starts_with_sso_and_scim_sees_no_conflict() {
             scim.set_active(id, true).await;
             let page = sign_in(&scene, &staff, subject, email).await.1;
             assert_says(&page, 200, "You sign in with your work account");
-            staff.expect_roles(&scene.school, &staff.account_of(id).await, &["approver"]).await;
+            staff.expect_roles(&scene.school, id, &["approver"]).await;
             assert_eq!(staff.conflicts().await, [], "{email}");
         }
         assert_eq!(owner.state_of(&invitation).await, "pending");
@@ -74,7 +74,7 @@ async fn a_waiting_users_group_gives_its_role_only_after_the_binding() {
     // Grace proves that the account is hers. The provider's answer alone is not enough.
     let (mut browser, page) = sign_in(&scene, &staff, OBJECT_IDS[0], GRACE).await;
     assert_says(&page, 200, PROOF);
-    assert_eq!(staff.account_of(&grace).await, grace);
+    assert!(!staff.provisions(&accounts[0]).await);
     assert_says(&browser.prove_with_password().await, 200, "You sign in with your work account");
     staff.expect_roles(school, &accounts[0], &["admin"]).await;
     assert_eq!(staff.membership(school, &accounts[1]).await, None);

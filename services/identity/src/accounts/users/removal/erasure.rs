@@ -74,7 +74,9 @@ pub(crate) async fn erase_removed(
     Ok(())
 }
 
-/// Erases the SCIM users that wait for an address. If its holder has left, an active one is their successor, and stays.
+/// Erases the SCIM users without an account that have an address, or wait for it.
+///
+/// If its holder has left, an active user that waits for it is their successor, and stays.
 pub(super) async fn erase_waiting_users(
     identity: &Identity,
     tx: &Transaction,
@@ -82,9 +84,16 @@ pub(super) async fn erase_waiting_users(
     has_left: bool,
     by: &Caller,
 ) -> Result<(), DbErr> {
-    let waiting = scim_user::waiting_for(tx, vec![email.to_owned()]).all(&**tx).await?;
-    for row in waiting.iter().filter(|row| !(has_left && row.is_active)) {
-        // A colleague who waits for the address has an account of their own, and now gets it.
+    let mut users = scim_user::waiting_for(tx, vec![email.to_owned()]).all(&**tx).await?;
+    users.retain(|row| !(has_left && row.is_active));
+    for column in [scim_user::Column::EmailHash, scim_user::Column::UserNameHash] {
+        let replaced = scim_user::Entity::find()
+            .filter(column.eq(scim_user::caseless_hash(email)))
+            .filter(scim_user::Column::WaitsFor.is_null());
+        users.extend(replaced.all(&**tx).await?);
+    }
+    for row in users {
+        // A user that has an account stays. If it waits for the address, it now gets that.
         let account = user::lock(tx, row.user_id).await?;
         if let Some(stand_in) = account.filter(|own| is_placeholder(&own.email) && !own.is_in_use())
         {

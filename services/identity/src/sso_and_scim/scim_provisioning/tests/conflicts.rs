@@ -10,6 +10,8 @@ testkit::on_both_databases!(
     a_refused_sign_in_is_listed_and_decided_once_by_the_platform_owner,
     different_person_frees_the_address_and_the_holder_can_return,
     #[long_on_postgres]
+    different_person_forgets_the_claimants_identifier,
+    #[long_on_postgres]
     a_decision_settles_a_user_who_was_reactivated_without_a_stable_id,
     same_person_takes_the_credentials_of_an_unverified_import,
     #[long_on_postgres]
@@ -55,6 +57,16 @@ async fn different_person_frees_the_address_and_the_holder_can_return(test_infra
     assert_eq!(scene.employ(NEW, ANN, ANN).await, ann);
 }
 
+async fn different_person_forgets_the_claimants_identifier(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.vouch_for(&scene.ada).await;
+    assert_eq!(scene.sso(ANN, ADA).await, scene.ada);
+    assert_eq!(scene.create(identified(ADA, ALAN)).await, scene.ada);
+    assert_eq!(scene.sso(ALAN, ADA).await, REUSED);
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
+    assert_ne!(scene.employ(ADA, ALAN, ALAN).await, scene.ada);
+}
+
 async fn a_decision_settles_a_user_who_was_reactivated_without_a_stable_id(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     for (email, subject, decision) in [(BOB, "b", SamePerson), (RAY, "r", DifferentPerson)] {
@@ -78,12 +90,6 @@ async fn a_decision_settles_a_user_who_was_reactivated_without_a_stable_id(test_
         assert!(scene.is_suspended(&account.id).await);
     }
     assert!(scene.members().is_empty(), "the leaver's groups do not pass on");
-    let moved = &scene.get("/Users").await.1["Resources"][1]["id"];
-    let group = scene
-        .send("POST /Groups", json!({"displayName": "All", "members": [{"value": moved}]}))
-        .await
-        .1;
-    assert_eq!(group["members"][0]["value"], *moved);
 }
 
 async fn same_person_takes_the_credentials_of_an_unverified_import(test_infra: TestInfra) {

@@ -59,7 +59,7 @@ async fn neither_has_left_nor_an_activation_resumes_an_unbound_account(test_infr
     assert_eq!(scene.sso("alan", ADA).await, REUSED);
     assert!(scene.is_suspended(&scene.ada).await);
 
-    // A user who was active in between leaves anew.
+    // The user has been active since, so a second deactivation counts again.
     assert_eq!(scene.resume(&scene.ada).await, "OK");
     scene.set_active(&leaver, false).await;
     assert!(scene.is_suspended(&scene.ada).await);
@@ -135,7 +135,7 @@ async fn a_person_who_is_created_disabled_meets_no_conflict(test_infra: TestInfr
         assert_eq!(scene.questions().await, [], "{email}");
         let account = scene.user(&scene.sso(subject, email).await).await;
         assert_eq!((&*account.email, &*account.display_name), (email, "Hire"));
-        assert_eq!(scene.get(&format!("/Users/{id}")).await.1["id"], account.id);
+        assert!(scene.is_provisioned(&account.id).await);
         if email == RAY {
             assert!(account.id == invited || scene.user(&invited).await.replaced_by_id == id);
         }

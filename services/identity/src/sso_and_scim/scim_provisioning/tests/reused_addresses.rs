@@ -189,7 +189,8 @@ async fn an_inactive_user_stops_an_invitee_and_renames_no_employee(test_infra: T
     let employee = scene.user(&scene.ada).await;
     assert_eq!(employee.status(), UserStatus::Suspended);
     assert_ne!(employee.display_name, "Alan Brown");
-    assert_eq!(scene.resume(&scene.ada).await, "OK");
+    assert_eq!(scene.resume(&scene.ada).await, "CONFLICT_NOT_RESOLVED");
+    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
     scene.fixture.sign_in(STAFF).await.unwrap();
     assert_eq!(scene.questions().await, []);
 }
@@ -271,7 +272,7 @@ async fn a_user_waits_for_one_account_whatever_happens_to_its_address(test_infra
     scene.invite(NEW).await;
     assert_eq!(scene.sso("bob", NEW).await, REUSED, "he gets no second account");
     scene.set_active(&user, false).await;
-    assert_eq!(scene.resume(&bob).await, "OK");
+    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
     scene.set_active(&user, true).await;
     scene.pass_days(91).await;
     let now = scene.fixture.test_infra.infra.clock.now();

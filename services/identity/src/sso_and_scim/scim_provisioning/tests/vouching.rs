@@ -8,7 +8,7 @@ testkit::on_both_databases!(
     a_vouch_binds_only_the_people_who_were_shown,
     #[long_on_postgres]
     a_vouch_for_one_claimant_opens_no_address_to_another,
-    a_conflict_closes_a_vouch_by_address,
+    a_conflict_or_a_rename_closes_a_vouch_by_address,
     a_vouch_by_address_opens_once_for_sso_and_once_for_scim,
     #[long_on_postgres]
     a_vouch_ends_after_fourteen_days,
@@ -57,12 +57,18 @@ async fn a_vouch_for_one_claimant_opens_no_address_to_another(test_infra: TestIn
     assert!(scene.is_provisioned(&bob).await);
 }
 
-async fn a_conflict_closes_a_vouch_by_address(test_infra: TestInfra) {
+async fn a_conflict_or_a_rename_closes_a_vouch_by_address(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     scene.vouch_for(&scene.ada).await;
     assert_eq!(scene.create(named(ADA)).await, scene.ada);
     scene.create(json!({"userName": "alan", "emails": [{"value": ADA}]})).await;
     assert_eq!(scene.sso("alan", ADA).await, PROOF);
+
+    // Bob's account keeps his old address, because Ada's has the new one.
+    let bob = scene.employ(BOB, "bob", "b").await;
+    scene.patch(&bob, json!({"emails": [{"value": ADA}]})).await;
+    scene.vouch_for(&bob).await;
+    assert_eq!(scene.sso("successor", BOB).await, REUSED);
 }
 
 async fn a_vouch_by_address_opens_once_for_sso_and_once_for_scim(test_infra: TestInfra) {

@@ -15,10 +15,13 @@ testkit::on_both_databases!(
     a_second_user_gets_no_account_that_has_an_active_one,
     only_a_decision_lets_a_new_user_replace_a_bound_one,
     #[long_on_postgres]
+    the_id_of_a_retired_user_leads_to_no_other_user,
+    #[long_on_postgres]
     a_leaver_who_has_waited_for_a_bound_account_lists_a_conflict,
     the_timer_gives_a_user_the_address_that_staff_have_freed,
     #[long_on_postgres]
     the_erasure_of_a_leaver_keeps_their_successor,
+    an_erasure_clears_a_replaced_user,
     #[long_on_postgres]
     a_renamed_user_keeps_waiting_for_a_decision,
     a_rename_to_a_taken_address_waits,
@@ -59,13 +62,16 @@ async fn a_waiting_user_is_kept_and_bound_by_the_holders_sign_in(test_infra: Tes
     assert_eq!(scene.status().await.waiting_users, 0);
 
     // The provider goes on using the first `id`.
-    assert_eq!(scene.get(&format!("/Users/{waiting}")).await.1["id"], *ada);
+    assert_eq!(scene.get(&format!("/Users/{waiting}")).await.1["id"], waiting);
     for (operation, is_member) in [("add", true), ("remove", false)] {
         let change = json!({"op": operation, "path": "members", "value": [{"value": waiting}]});
         scene.send(&format!("PATCH {group}"), json!({"Operations": [change]})).await;
         assert_eq!(scene.members().contains(ada), is_member);
+        let listed = scene.get(&group).await.1.to_string();
+        assert!(!listed.contains(ada) && (listed.contains(&waiting) || !is_member));
     }
     assert_eq!(scene.set_active(&waiting, false).await, 200);
+    assert_eq!(scene.status().await.requests[0].resource_id, *ada);
     assert!(scene.is_suspended(ada).await);
     assert_eq!(scene.questions().await, []);
 }
@@ -87,7 +93,7 @@ async fn an_unverified_address_binds_no_waiting_user(test_infra: TestInfra) {
     let unused = scene.create(named(NEW)).await;
     assert_eq!(scene.sso("bob", NEW).await, bob);
     assert_eq!(scene.user(&bob).await.email, NEW);
-    assert_eq!(scene.get(&format!("/Users/{unused}")).await.1["id"], bob);
+    assert_eq!(scene.user(&unused).await.replaced_by_id, bob);
 }
 
 async fn a_waiting_user_gets_the_address_once_it_is_free(test_infra: TestInfra) {
@@ -148,7 +154,8 @@ async fn only_a_decision_lets_a_new_user_replace_a_bound_one(test_infra: TestInf
     }
     assert_eq!(scene.delete(&bob).await, 204, "the provider cleans up");
     assert!(scene.members().is_empty(), "the earlier user's groups end");
-    assert_eq!(scene.questions().await, []);
+    assert_eq!(scene.questions().await, [(Kind::LateDelete, bob.clone())]);
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
     assert_eq!(scene.sso("b", BOB).await, bob);
     assert_eq!(scene.set_active(&again, false).await, 200);
     assert!(scene.is_suspended(&bob).await);
@@ -158,6 +165,17 @@ async fn only_a_decision_lets_a_new_user_replace_a_bound_one(test_infra: TestInf
     scene.create(at("third", BOB)).await;
     let third = scene.conflicts().await.into_iter().find(|it| it.display_name == "third");
     assert!(!third.unwrap().can_be_same);
+}
+
+async fn the_id_of_a_retired_user_leads_to_no_other_user(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let first = scene.employ(BOB, "bob", "b").await;
+    let again = scene.create(at("again", BOB)).await;
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    scene.patch(&first, json!({"displayName": "Alan"})).await;
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
+    assert_eq!(scene.set_active(&again, false).await, 404);
+    assert_eq!(scene.get(&format!("/Users/{first}")).await.1["active"], true);
 }
 
 async fn a_leaver_who_has_waited_for_a_bound_account_lists_a_conflict(test_infra: TestInfra) {
@@ -182,6 +200,15 @@ async fn the_timer_gives_a_user_the_address_that_staff_have_freed(test_infra: Te
     assert!(match_freed().await);
     assert_eq!(scene.user(&waiting).await.email, ADA);
     assert!(!match_freed().await);
+}
+
+async fn an_erasure_clears_a_replaced_user(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.employ(BOB, "bob", "b").await;
+    scene.create(at("again", BOB)).await;
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    scene.erase(&bob).await;
+    assert_eq!(scene.get("/Users").await.1["totalResults"], 0);
 }
 
 async fn the_erasure_of_a_leaver_keeps_their_successor(test_infra: TestInfra) {
