@@ -204,6 +204,10 @@ async fn the_next_directory_decides_about_the_old_ones_leavers(test_infra: TestI
         assert_ne!(scene.create(named(email)).await, *id);
         assert_eq!(scene.sso(id, email).await, REUSED);
         assert_eq!(scene.resolve(decision).await, "OK");
+        if decision == SamePerson {
+            assert_eq!(scene.sso(id, email).await, REUSED, "that was about the SCIM user");
+            assert_eq!(scene.resolve(decision).await, "OK");
+        }
         let account = scene.user(&scene.sso(id, email).await).await;
         assert_eq!(account.id == *id, decision == SamePerson);
     }

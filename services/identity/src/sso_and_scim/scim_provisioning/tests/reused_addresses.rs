@@ -190,7 +190,7 @@ async fn an_inactive_user_stops_an_invitee_and_renames_no_employee(test_infra: T
     assert_eq!(employee.status(), UserStatus::Suspended);
     assert_ne!(employee.display_name, "Alan Brown");
     assert_eq!(scene.resume(&scene.ada).await, "CONFLICT_NOT_RESOLVED");
-    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
     scene.fixture.sign_in(STAFF).await.unwrap();
     assert_eq!(scene.questions().await, []);
 }
@@ -214,22 +214,20 @@ async fn a_rename_ends_what_rests_on_the_earlier_name_and_nothing_else(test_infr
 
 async fn a_reused_user_and_the_returning_holder_never_share_an_id(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let first_id = scene.create(identified(ADA, ANN)).await;
-    let ann = scene.prove(ANN, ADA).await;
-    scene.set_active(&first_id, false).await;
-    scene.patch(&first_id, json!({"externalId": ALAN, "active": true})).await;
+    let ann = scene.employ(BOB, ANN, ANN).await;
+    let reused = ann.clone();
+    scene.set_active(&reused, false).await;
+    scene.patch(&reused, json!({"externalId": ALAN, "active": true})).await;
     assert_eq!(scene.resolve(DifferentPerson).await, "OK");
-    let alan = scene.sso(ALAN, ADA).await;
+    let alan = scene.sso(ALAN, BOB).await;
     assert!(alan != ann && scene.is_provisioned(&alan).await);
 
     let returned = scene.create(identified(NEW, ANN)).await;
-    assert_ne!(returned, ann);
+    assert_ne!(returned, reused);
     assert_eq!(scene.sso(ANN, NEW).await, ann);
-    for id_of_alan in [&first_id, &ann] {
-        assert_eq!(scene.set_active(id_of_alan, false).await, 200);
-        assert!(scene.is_suspended(&alan).await && !scene.is_suspended(&ann).await);
-        scene.set_active(id_of_alan, true).await;
-    }
+    assert_eq!(scene.set_active(&reused, false).await, 200);
+    assert!(scene.is_suspended(&alan).await && !scene.is_suspended(&ann).await);
+    scene.set_active(&reused, true).await;
     scene.set_active(&returned, false).await;
     assert!(scene.is_suspended(&ann).await && !scene.is_suspended(&alan).await);
 }
@@ -272,7 +270,9 @@ async fn a_user_waits_for_one_account_whatever_happens_to_its_address(test_infra
     scene.invite(NEW).await;
     assert_eq!(scene.sso("bob", NEW).await, REUSED, "he gets no second account");
     scene.set_active(&user, false).await;
-    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
+    let id = scene.conflicts().await.pop().expect("the question whether he has left").id;
+    let still_here = ResolveDirectoryConflictRequest { id, decision: DifferentPerson.into() };
+    scene.owner.directories().resolve_directory_conflict(still_here).await.unwrap();
     scene.set_active(&user, true).await;
     scene.pass_days(91).await;
     let now = scene.fixture.test_infra.infra.clock.now();

@@ -237,7 +237,7 @@ async fn a_renamed_user_keeps_waiting_for_a_decision(test_infra: TestInfra) {
         assert_eq!(scene.resolve(decision).await, "OK");
         let (account, email) = if decision == SamePerson { (id, new) } else { (&waiting, old) };
         assert_eq!(scene.user(id).await.email, email);
-        assert_eq!(scene.sso(id, new).await, *account);
+        assert_eq!(scene.prove(id, new).await, *account);
         assert!(!scene.is_suspended(id).await);
         assert!(scene.conflicts().await.iter().all(|conflict| conflict.is_sso));
     }
