@@ -10,7 +10,7 @@ use crate::{
     oracle::{Outcome, Stop, succeeds},
     steps::{Step, Way},
     truth::{Address, PEOPLE, PROVIDERS, Person, Provider},
-    world::{World, call, trace},
+    world::{World, call, hyphenated, trace},
 };
 
 impl World {
@@ -22,10 +22,12 @@ impl World {
         }
         self.set_domains(provider, &["staff.example"]).await?;
         for who in PEOPLE {
-            if reader == Some(who) {
-                self.truth.employ(who, provider, Address::Staff);
-            } else if self.truth.address_at(who, provider) == Some(Address::Staff) {
-                self.truth.dismiss(who, provider);
+            match self.truth.address_at(who, provider) {
+                _ if reader == Some(who) => self.truth.employ(who, provider, Address::Staff),
+                Some(Address::Staff) => self.truth.dismiss(who, provider),
+                // An employee of the domain's new owner is no leaver, whatever its earlier owner has reported.
+                Some(address) => self.truth.employ(who, provider, address),
+                None => {}
             }
         }
         self.truth.domain_owner = provider;
@@ -113,7 +115,9 @@ impl World {
             return Err(Stop::Refused);
         }
         let email = account.shown.address.expect("an address").email();
-        self.services.end_lockout("messages", "127.0.0.1").await;
+        let owner = "SELECT hex(id) FROM users WHERE is_platform_owner";
+        let [owner] = self.services.identity_tables.select(owner).await.remove(0);
+        self.services.end_lockout("messages", &hyphenated(&owner)).await;
         self.services.end_lockout("attempts", &format!("Password to {email}")).await;
         call!(
             self.as_owner(),
