@@ -212,6 +212,7 @@ async fn the_next_directory_decides_about_the_old_ones_leavers(test_infra: TestI
         assert_eq!(account.id == *id, decision == SamePerson);
     }
     scene.switch_to(old);
+    assert_ne!(scene.user(&ray).await.directory_id, scene.directory.id, "its link has ended");
     scene.patch(&ray, json!({"userName": MOVED, "active": true})).await;
     assert!(scene.is_suspended(&ray).await);
 }
