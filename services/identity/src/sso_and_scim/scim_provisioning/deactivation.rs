@@ -19,6 +19,7 @@ use crate::{
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
+    domain::identifiers::differ,
     entity::{
         directory_binding, directory_conflict, directory_domain, domain_claim,
         scim_user::addresses_at,
@@ -59,12 +60,13 @@ impl Update<'_> {
         if domain_claim::may_act(self.tx, directory, account).await? {
             self.adopt(account).await?;
         }
-        if was_unused {
+        // If the identifier has changed, the name is another person's. The account remains the first person's.
+        let stable_id = written.row.bound_external_id.as_deref();
+        if was_unused && !differ(stable_id, self.after.external_id.as_deref()) {
             self.follow_name(account, true).await?;
         }
         if !was_deactivated || self.before.is_none() {
             written.detail = "The account was deactivated.";
-            let stable_id = written.row.bound_external_id.as_deref();
             written.ended = self.suspend_leaver(account, stable_id).await?;
         }
         if is_created {
