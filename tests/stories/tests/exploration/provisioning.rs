@@ -20,6 +20,8 @@ enum Quirk {
     Capitals,
     /// The record has this `userName`, and no name.
     UserName(Address),
+    /// The `userName` is no address.
+    LoginName,
     FurtherEmail(Address),
 }
 
@@ -64,6 +66,10 @@ impl World {
     pub async fn send_with_user_name(&mut self, who: Person, user_name: Address) -> Outcome {
         let provider = self.truth.owner_of(user_name).expect("a work address");
         self.write(who, provider, Quirk::UserName(user_name)).await
+    }
+
+    pub async fn send_with_login_name(&mut self, who: Person, provider: Provider) -> Outcome {
+        self.write(who, provider, Quirk::LoginName).await
     }
 
     pub async fn dismiss_with_alias(&mut self, who: Person, alias: Address) -> Outcome {
@@ -139,6 +145,7 @@ impl World {
         match quirk {
             Quirk::None => {}
             Quirk::Capitals => body["externalId"] = external_id.to_uppercase().into(),
+            Quirk::LoginName => record.user_name = None,
             Quirk::FurtherEmail(address) => {
                 record.alias = Some(address);
                 body["emails"] = json!([body["emails"][0], { "value": address.email() }]);

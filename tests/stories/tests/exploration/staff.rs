@@ -262,7 +262,10 @@ impl World {
                 }
                 _ => false,
             };
-            self.attempt(Step::Send(who, provider)).await?;
+            // If two users swap their `userName`s, one needs a temporary name.
+            if !self.attempt(Step::Send(who, provider)).await? && !seen.is_empty() {
+                succeeds(self.send_with_login_name(who, provider).await)?;
+            }
             // Many paths differ only in the changes that SCIM had not sent yet.
             if seen.is_empty() && !self.helped.insert((self.fingerprint().await, who, provider)) {
                 return Ok(());
