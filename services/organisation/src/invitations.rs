@@ -14,7 +14,6 @@ pub(crate) mod invitee;
 pub(crate) mod inviters_own;
 pub(crate) mod join_links;
 pub(crate) mod offer;
-mod one_pending_per_address;
 pub(crate) mod orphans;
 pub(crate) mod revoke;
 pub(crate) mod rows;
@@ -74,7 +73,10 @@ use crate::{
         rights::Rights,
     },
     entity::{invitation, onboarding},
-    foundation::{audit::write::Record, call::Call},
+    foundation::{
+        audit::{rights::AccessKeys, write::Record},
+        call::Call,
+    },
 };
 
 /// Finds an invitation for its inviter or a caller with `invitations.read` at its organisation, and their rights there.
@@ -142,12 +144,31 @@ async fn of_onboarding(
     })
 }
 
-/// Adds the roles that an invitation offers, and its join link, to its record in the audit log.
+/// Adds the roles and the dates that an invitation offers, and its join link, to its record in the audit log.
 pub(crate) fn with_offer(record: Record, offer: &invitation::Model) -> Record {
-    let record = record.detail(AuditDetail::Roles(offer.roles.clone()));
-    let record = record.details(offer.join_link_id.map(AuditDetail::JoinLink));
-    match offer.application_roles.as_str() {
-        "" => record,
-        keys => record.detail(AuditDetail::ApplicationRoles(keys.to_owned())),
-    }
+    with_changes(record, offer, offer)
+}
+
+/// Adds the offer of a changed invitation to its record, with all that the change has added and removed.
+pub(crate) fn with_changes(
+    record: Record,
+    before: &invitation::Model,
+    after: &invitation::Model,
+) -> Record {
+    let named = Some(after.application_roles.clone()).filter(|keys| !keys.is_empty());
+    let access = offered_access(after);
+    record
+        .detail(AuditDetail::Roles(after.roles.clone()))
+        .details(after.join_link_id.map(AuditDetail::JoinLink))
+        .details(named.map(AuditDetail::ApplicationRoles))
+        .details(access.iter().map(|(id, keys)| AuditDetail::Access(*id, keys.clone())))
+        .role_changes(&before.roles, &after.roles)
+        .access_changes(&offered_access(before), &access)
+        .date_changes(before.validity(), after.validity())
+}
+
+fn offered_access(offer: &invitation::Model) -> AccessKeys {
+    let keys = offer.offered_application_roles();
+    let application = offer.application_id.filter(|_| !keys.is_empty());
+    application.map(|id| (id, keys.to_owned())).into_iter().collect()
 }

@@ -107,7 +107,7 @@ async fn a_list_passes_on_every_filter() {
 
     let path = "/api/organisations/o1/audit-records?actor_id=u2&action=invitations.&target_id=t&\
                 invitation_id=i1&access_request_id=q1&from=1970-01-01T01:00:00%2B01:00&\
-                until=1970-01-01T00:01:00Z&refused=true";
+                until=1970-01-01T00:01:00Z&refused=true&other_actions=join_links.";
     let record = get(&format!("{path}&{page}")).await["records"][0].clone();
     assert_eq!((&record["actor_kind"], &record["hash"]), (&"usher".into(), &"AAEC".into()));
     assert_eq!((&record["sequence"], &record["refusal"]), (&Value::Null, &Value::Null));
@@ -116,6 +116,7 @@ async fn a_list_passes_on_every_filter() {
         organisation_id: "o1".to_owned(),
         actor_id: "u2".to_owned(),
         action: "invitations.".to_owned(),
+        other_actions: vec!["join_links.".to_owned()],
         target_id: "t".to_owned(),
         invitation_id: "i1".to_owned(),
         access_request_id: "q1".to_owned(),

@@ -11,6 +11,7 @@ pub(crate) mod list;
 pub(crate) mod list_own;
 mod names;
 pub(crate) mod prune;
+pub(crate) mod rights;
 pub(crate) mod seal;
 #[cfg(test)]
 mod tests;

@@ -92,7 +92,8 @@ async fn embedded() -> Platform {
 async fn actions(owner: &Client) -> Vec<String> {
     let log = owner.get("/api/audit-records?page_size=100").await.expect(200);
     let records = log["records"].as_array().unwrap().iter();
-    let records = records.filter(|it| it["details"] != serde_json::json!(["roles=owner"]));
+    let records = records
+        .filter(|it| it["details"] != serde_json::json!(["roles=owner", "added_roles=owner"]));
     let mut actions: Vec<_> = records.map(|it| it["action"].as_str().unwrap().to_owned()).collect();
     actions.sort();
     actions

@@ -423,13 +423,15 @@ async fn a_role_and_the_application_are_deleted_in_batches(test_infra: TestInfra
     }
     assert_eq!(scene.access(&ada, "").await[0].roles, ["chief"]);
     assert_eq!(count().await, BATCH_SIZE as u64 + 1);
-    assert_eq!(fixture.history("applications.update", application).await, 1);
+    for holder in [ada.id, others[0], others[BATCH_SIZE - 1]] {
+        assert_eq!(fixture.history("roles.delete", &holder.to_string()).await, 1);
+    }
 
     let request =
         RemoveApplicationRequest { id: application.clone(), request_id: others[1].to_string() };
     staff.applications().remove_application(request).await.unwrap();
     assert_eq!(count().await, 0);
-    assert_eq!(fixture.history("applications.update", application).await, 2);
+    assert_eq!(fixture.history("applications.update", application).await, 1);
 }
 
 async fn a_deletion_changes_invitations_and_requests_in_batches(test_infra: TestInfra) {

@@ -100,6 +100,8 @@ pub enum Task {
     NewSocialProvider,
     /// The invitation is revoked again, but the one that has replaced it is lost.
     Replacement,
+    /// Some holders of a role had got another one, in a deletion that did not finish.
+    RoleReplacement,
     /// A rejected or withdrawn request could be approved.
     AccessRequest,
     Review,
@@ -187,6 +189,7 @@ impl fmt::Display for Loss {
                 Task::NewDirectory => write!(f, "create directory {id} again"),
                 Task::NewSocialProvider => write!(f, "create social provider {id} again"),
                 Task::Replacement => write!(f, "send the replacement of invitation {id} again"),
+                Task::RoleReplacement => write!(f, "delete role {id} again, with a replacement"),
                 Task::AccessRequest => write!(f, "reject or withdraw access request {id} again"),
                 Task::Review => write!(f, "check the decisions and dates of access review {id}"),
                 Task::Emails => {

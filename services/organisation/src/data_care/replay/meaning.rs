@@ -202,6 +202,8 @@ pub(super) fn effects(
         OrganisationsCancelDeletion => {
             vec![(task(Task::RootDeletion), Undo), (Loss::DeletionCancellation(id), Make)]
         }
+        // The repeated move takes this access again.
+        OrganisationsMove if record.target_kind == "application_access" => Vec::new(),
         OrganisationsMove => make(task(Task::Move)),
         OrganisationsUpdate => make(task(Task::Settings("organisation"))),
         // A role that takes the place of a built-in one may have fewer permissions.
@@ -218,7 +220,11 @@ pub(super) fn effects(
             effects.extend(set(DetailKind::Permissions).map(|set| (Loss::Permissions(id), set)));
             effects
         }
-        RolesDelete => make(Loss::RoleDeletion(id)),
+        // A deletion that has ended between its batches has only the records of some holders.
+        RolesDelete => match DetailKind::Role.find(details) {
+            Some(role) => make(Loss::Task(Task::RoleReplacement, parse_id(role).ok()?)),
+            None => vec![(Loss::RoleDeletion(id), Make), (task(Task::RoleReplacement), Undo)],
+        },
 
         AccessReviewsClose | AccessReviewsDecide | AccessReviewsUpdate => {
             let reviews = DetailKind::Review.words(details).filter_map(|it| parse_id(it).ok());

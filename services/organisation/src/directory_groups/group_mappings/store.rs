@@ -15,7 +15,7 @@ use crate::{
     },
     error::Error,
     foundation::{
-        audit::write::Record,
+        audit::{rights::AccessKeys, write::Record},
         call::Call,
         change::Change,
         resource_keys::{self, GROUP_MAPPING},
@@ -77,10 +77,13 @@ pub(super) async fn save(
     require_room(connection, &row).await?;
     let row = if is_disabled { row.into_disabled() } else { row };
 
+    let mut access_before = AccessKeys::new();
     if before.is_some() {
         Entity::update(row.clone().into_active_model().reset_all()).exec(connection).await?;
         let own = mapped_application::Column::MappingId.eq(id);
-        mapped_application::Entity::delete_many().filter(own).exec(connection).await?;
+        let earlier = mapped_application::Entity::delete_many().filter(own);
+        let earlier = earlier.exec_with_returning(connection).await?;
+        access_before.extend(earlier.into_iter().map(|row| (row.application_id, row.roles)));
     } else {
         Entity::insert(row.clone().into_active_model()).exec_without_returning(connection).await?;
     }
@@ -93,8 +96,12 @@ pub(super) async fn save(
 
     let shown = view::one(change, row.clone()).await?;
     let mut record = record_of(&row, &shown);
-    for (application, access) in &holding.access {
-        record = record.detail(AuditDetail::Access(*application, access.roles.to_string()));
+    let access = holding.access.iter().map(|(id, access)| (*id, access.roles.to_string()));
+    let access = AccessKeys::from_iter(access);
+    record = record.details(access.iter().map(|(id, keys)| AuditDetail::Access(*id, keys.clone())));
+    if let Some(before) = &before {
+        record = record.role_changes(&before.roles, &row.roles);
+        record = record.access_changes(&access_before, &access);
     }
     if before.as_ref().is_some_and(Model::is_disabled) && !is_disabled {
         record = record.detail(AuditDetail::State("confirmed"));

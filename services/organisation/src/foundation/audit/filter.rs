@@ -20,7 +20,8 @@ pub(crate) struct Filter {
     organisation: Option<Uuid>,
     actor: Option<Uuid>,
     person: Option<Uuid>,
-    action: Option<String>,
+    /// Empty for all actions.
+    actions: Vec<String>,
     target: Option<Uuid>,
     invitation: Option<Uuid>,
     access_request: Option<Uuid>,
@@ -36,6 +37,9 @@ pub(crate) struct Filter {
 /// its record.
 const SLACK: Duration = Duration::minutes(2);
 
+/// Internal: further actions in one filter of the audit log.
+const MAX_OTHER_ACTIONS: usize = 10;
+
 impl Filter {
     /// Reads a filter. Adds a violation for each malformed field.
     pub(crate) fn parse(fields: &mut Fields, filter: Option<proto::AuditFilter>) -> Option<Self> {
@@ -50,6 +54,7 @@ impl Filter {
             until,
             refused,
             person_id,
+            other_actions,
         } = filter.unwrap_or_default();
         let mut id =
             |name: &str, text: &str| fields.read_optional(format!("filter.{name}"), text, parse_id);
@@ -60,6 +65,7 @@ impl Filter {
         let invitation = id("invitation_id", &invitation_id);
         let access_request = id("access_request_id", &access_request_id);
         let action = fields.read_optional("filter.action", &action, action_or_noun);
+        let other_actions = fields.read("filter.other_actions", parse_actions(&other_actions));
         let mut time = |name: &str, at: Option<_>| match at {
             Some(at) => fields.read(name, moment(at)).map(Some),
             None => Some(None),
@@ -76,7 +82,7 @@ impl Filter {
             organisation: organisation?.filter(|id| *id != PLATFORM),
             actor: actor?,
             person: person?,
-            action: action?,
+            actions: action?.into_iter().chain(other_actions?).collect(),
             target: target?,
             invitation: invitation?,
             access_request: access_request?,
@@ -117,7 +123,7 @@ impl Filter {
             .add_option(self.organisation.map(below))
             .add_option(self.actor.map(|id| Column::ActorId.eq(id)))
             .add_option(self.person.map(|id| is_about(connection, id)))
-            .add_option(self.action.as_deref().map(is_action))
+            .add_option(self.actions.iter().map(|action| is_action(action)).reduce(Expr::or))
             .add_option(self.target.map(|id| Column::TargetId.eq(id)))
             .add_option(self.invitation.map(|id| Column::InvitationId.eq(id)))
             .add_option(self.access_request.map(|id| Column::AccessRequestId.eq(id)))
@@ -138,6 +144,13 @@ pub(super) fn is_about(connection: &db::Connection, person: Uuid) -> Condition {
         .add(Column::TargetId.eq(person))
         .add(db::among(connection, Column::InvitationId, invitations.into_query()))
         .add(db::among(connection, Column::AccessRequestId, requests.into_query()))
+}
+
+fn parse_actions(texts: &[String]) -> Result<Vec<String>, Malformed> {
+    if texts.len() > MAX_OTHER_ACTIONS {
+        return Err(Malformed("at most 10 actions"));
+    }
+    texts.iter().map(|text| action_or_noun(text)).collect()
 }
 
 /// Parses an action such as `noun.verb`, or `noun.` for all actions of the noun.

@@ -11,7 +11,7 @@ use crate::{
     entity::{
         access_request, ancestor, application,
         audit_record::{ActorKind, Model},
-        directory, group, invitation, membership,
+        directory, group, invitation, join_link, membership,
         organisation::{self, PLATFORM},
         person, reach,
         role::{self, RoleSource},
@@ -45,7 +45,7 @@ struct Mentioned {
 impl Reader<'_> {
     /// Returns the names that the reader may see, and for each member one organisation with their membership.
     ///
-    /// It makes at most twelve queries for any number of records.
+    /// It makes at most thirteen queries for any number of records.
     pub(super) async fn read(
         &self,
         connection: &db::Connection,
@@ -58,6 +58,7 @@ impl Reader<'_> {
         let Mentioned { certain, claimed } = Mentioned::of(rows);
         let mut names = self.things(connection, &certain, now).await?;
         names.extend(directories(connection, rows).await?);
+        names.extend(self.join_links(connection, rows).await?);
         let mut by_id = self.roles(connection, rows, &names).await?;
         if !self.rights.allow(Permission::MembersRead) {
             by_id.extend(to_text(names));
@@ -94,14 +95,12 @@ impl Reader<'_> {
     ) -> Result<ById, DbErr> {
         let mut wanted = Vec::new();
         for row in rows {
-            let (id, source) = match AuditDetail::find_application(row.details.lines()) {
-                Some(id) => (id.parse().ok(), RoleSource::Application as fn(Uuid) -> RoleSource),
-                None => (row.organisation_id, RoleSource::Organisation as fn(Uuid) -> RoleSource),
-            };
-            let Some(id) = id.filter(|id| visible.contains_key(id)) else { continue };
-            let kinds = [DetailKind::Roles, DetailKind::Before];
-            let keys = kinds.into_iter().filter_map(|kind| kind.find(row.details.lines()));
-            wanted.extend(keys.flat_map(str::split_whitespace).map(|key| (id, source(id), key)));
+            for (source, keys) in role_lists(row) {
+                let (RoleSource::Application(id) | RoleSource::Organisation(id)) = source;
+                if visible.contains_key(&id) {
+                    wanted.extend(keys.split_whitespace().map(|key| (id, source, key)));
+                }
+            }
         }
         let places: Vec<_> = wanted.iter().map(|(_, source, _)| *source).collect();
         let keys: Vec<_> = wanted.iter().map(|(.., key)| *key).collect();
@@ -148,6 +147,26 @@ impl Reader<'_> {
             );
         }
         Ok(names)
+    }
+
+    /// Returns the join links that still exist, each with the time of its creation. A link has no other name.
+    async fn join_links(
+        &self,
+        connection: &db::Connection,
+        rows: &[Model],
+    ) -> Result<Vec<(Uuid, String)>, DbErr> {
+        let ids = Vec::from_iter(rows.iter().filter_map(|row| match &*row.target_kind {
+            "join_link" => row.target_id,
+            _ => DetailKind::JoinLink.find(row.details.lines())?.parse().ok(),
+        }));
+        if ids.is_empty() || !self.rights.allow(Permission::InvitationsRead) {
+            return Ok(Vec::new());
+        }
+        let links = join_link::Entity::find()
+            .filter(join_link::Column::Id.is_in(ids))
+            .filter(ancestor::is_within(join_link::Column::OrganisationId, self.place));
+        let links = links.all(connection).await?;
+        Ok(links.iter().map(|link| (link.id, api::stamp(&link.created_at))).collect())
     }
 
     /// Returns the requester of each access request.
@@ -200,6 +219,22 @@ impl Mentioned {
         claimed.retain(|id| !certain.contains(id));
         Self { certain, claimed }
     }
+}
+
+/// Returns each list of role keys in a record, with the application or the organisation that has these roles.
+fn role_lists(row: &Model) -> Vec<(RoleSource, &str)> {
+    use DetailKind::{Access, AddedAccess, AddedRoles, Before, RemovedAccess, RemovedRoles, Roles};
+    let application = |id: &str| id.parse().ok().map(RoleSource::Application);
+    let own = match AuditDetail::find_application(row.details.lines()) {
+        // A join link names its application too, but its `roles` are those of the organisation.
+        Some(id) if row.target_kind != "join_link" => application(id),
+        _ => row.organisation_id.map(RoleSource::Organisation),
+    };
+    let lists = [Roles, Before, AddedRoles, RemovedRoles].into_iter();
+    let lists = lists.filter_map(|kind| own.zip(kind.find(row.details.lines())));
+    let access = [Access, AddedAccess, RemovedAccess].into_iter();
+    let access = access.flat_map(|kind| kind.access(row.details.lines()));
+    lists.chain(access.filter_map(|(id, keys)| Some((application(id)?, keys)))).collect()
 }
 
 /// Returns the names of the directories that have acted, and of the groups that they have changed.

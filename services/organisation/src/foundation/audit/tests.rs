@@ -5,6 +5,7 @@ mod naming;
 mod pruning;
 mod reading;
 mod recording;
+mod rights;
 
 use api::organisation::v1::{
     AuditFilter, AuditRecord, ExportAuditRecordsRequest, ListAuditRecordsRequest,

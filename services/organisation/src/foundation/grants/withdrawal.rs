@@ -1,18 +1,24 @@
 //! Takes rights away. The use case decides who may do that.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kernel::Time;
-use sea_orm::{entity::prelude::*, sea_query::Expr};
+use sea_orm::{
+    QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, UnionType},
+};
 
 use super::{
     Difference, Effect,
     bookkeeping::{is_row, update},
 };
 use crate::{
+    domain::role::{Role, Roles},
     entity::{
         application_access, feed_queue, group_queue, lapsed_membership,
         membership::{Column, Entity, Model, State},
+        membership_role, role,
     },
     error::Error,
 };
@@ -54,8 +60,12 @@ pub(crate) async fn delete(
         };
         lapsed.keep(tx).await?;
     }
+    let held = all_roles(member).all(&**tx).await?.into_iter();
+    let (access, roles): (Vec<_>, Vec<_>) = held.partition(|role| role.is_application_role);
+    let roles = roles.iter().map(role::Model::role).collect();
+    let access = group(access.iter().map(|role| (role.owner_id, role.role())));
     Entity::delete_by_id((member.subject_id, member.organisation_id)).exec(&**tx).await?;
-    Ok(Difference::of(member, Effect::Ended))
+    Ok(Difference::of(member, Effect::Ended { roles, access }))
 }
 
 /// Deletes a batch of the memberships of an organisation that is being deleted. Returns true if there may be more.
@@ -73,9 +83,14 @@ pub(crate) async fn delete_access(
     feed_queue::add_access(tx, property.clone(), None).await?;
     let delete = application_access::Entity::delete_many().filter(property);
     let rows = delete.exec_with_returning(&**tx).await?;
-    let lost = rows.iter().map(|it| ((it.subject_id, it.organisation_id), it.application_id));
-    let lost = BTreeSet::from_iter(lost).into_iter();
-    Ok(Difference(lost.map(|(key, id)| (key, Effect::AccessWithdrawn(id))).collect()))
+    let roles = role::by_id(tx, BTreeSet::from_iter(rows.iter().map(|row| row.role_id))).await?;
+    let lost = group(rows.iter().filter_map(|row| {
+        let role = roles.iter().find(|role| role.id == row.role_id)?;
+        Some((((row.subject_id, row.organisation_id), row.application_id), role.clone()))
+    }));
+    let effects =
+        lost.into_iter().map(|((key, id), lost)| (key, Effect::AccessWithdrawn(id, lost)));
+    Ok(Difference(effects.collect()))
 }
 
 /// Deletes all access to an application.
@@ -84,4 +99,28 @@ pub(crate) async fn delete_all_access(tx: &db::Transaction, id: Uuid) -> Result<
     feed_queue::add_access(tx, is_to_it.clone(), None).await?;
     application_access::Entity::delete_many().filter(is_to_it).exec(&**tx).await?;
     Ok(Difference::default())
+}
+
+/// Selects the roles of a membership, with those in applications.
+fn all_roles(member: &Model) -> Select<role::Entity> {
+    let own = membership_role::Entity::find()
+        .select_only()
+        .column(membership_role::Column::RoleId)
+        .filter(membership_role::Column::SubjectId.eq(member.subject_id))
+        .filter(membership_role::Column::OrganisationId.eq(member.organisation_id));
+    let access = application_access::Entity::find()
+        .select_only()
+        .column(application_access::Column::RoleId)
+        .filter(application_access::Column::SubjectId.eq(member.subject_id))
+        .filter(application_access::Column::OrganisationId.eq(member.organisation_id));
+    let ids = own.into_query().union(UnionType::All, access.into_query()).take();
+    role::Entity::find().filter(role::Column::Id.in_subquery(ids))
+}
+
+fn group<K: Ord>(roles: impl Iterator<Item = (K, Role)>) -> BTreeMap<K, Roles> {
+    let mut groups = BTreeMap::<K, Vec<Role>>::new();
+    for (key, role) in roles {
+        groups.entry(key).or_default().push(role);
+    }
+    groups.into_iter().map(|(key, roles)| (key, Roles::from_iter(roles))).collect()
 }

@@ -108,31 +108,40 @@ impl Grant {
             Some(Effect::Updated {
                 before: before.roles.clone(),
                 roles: roles.clone(),
+                after: after.roles.clone(),
+                validity_before: before.validity,
+                validity: after.validity,
                 earlier_end,
             })
         };
         let mut effects = Vec::from_iter(match before {
             None => Some(Effect::Created {
                 roles: after.roles.clone(),
+                validity: after.validity,
+                is_suspended: after.is_suspended,
                 has_attributes: !after.attributes.is_empty(),
             }),
             Some(it) if !self.named.roles.is_empty() => updated(it, &self.named.roles),
-            Some(it) if it.roles != after.roles => updated(it, &after.roles),
+            Some(it) if it.roles != after.roles || it.validity != after.validity => {
+                updated(it, &after.roles)
+            }
             Some(it) => (it.is_suspended && !after.is_suspended).then_some(Effect::Resumed),
         });
         let lost = before.map(|it| it.without(after)).unwrap_or_default();
+        let added = before.map_or_else(|| after.clone(), |before| after.without(before));
         let holdings = before.into_iter().chain([after]);
         for id in BTreeSet::from_iter(holdings.flat_map(|it| it.access.keys().copied())) {
             let roles_in = |holding: &Holding| holding.access.get(&id).map(|it| it.roles.clone());
             effects.push(match (roles_in(&self.named), roles_in(after)) {
                 (None, roles) if roles == before.and_then(roles_in) => continue,
                 (Some(roles), _) | (None, Some(roles)) => {
+                    let added = roles_in(&added).unwrap_or_default();
                     let lost = roles_in(&lost).unwrap_or_default();
                     let is_demotion =
                         before.is_some_and(|before| demotion::is_in(id, before, after));
-                    Effect::AccessGranted { application: id, roles, lost, is_demotion }
+                    Effect::AccessGranted { application: id, roles, added, lost, is_demotion }
                 }
-                (None, None) => Effect::AccessWithdrawn(id),
+                (None, None) => Effect::AccessWithdrawn(id, roles_in(&lost).unwrap_or_default()),
             });
         }
         Difference(effects.into_iter().map(|effect| (key, effect)).collect())

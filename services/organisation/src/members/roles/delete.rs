@@ -33,7 +33,7 @@ use crate::{
 /// an invitable replacement. Built-in roles cannot be deleted, but can be replacements.
 ///
 /// Events: `organisation.role.deleted.v1`, and `organisation.access_request.withdrawn.v1` for each withdrawn
-/// request. There are no events for the members.
+/// request. There are no events for the members, but each gets an audit record.
 pub(crate) async fn delete(
     service: &Organisations,
     call: &Call,
@@ -53,7 +53,7 @@ pub(crate) async fn delete(
     }
 }
 
-/// Runs one transaction. Returns `None` if it has only replaced a platform application's role for a batch of people.
+/// Runs one transaction. Returns `None` if it has only replaced the role for one batch.
 async fn delete_step(
     service: &Organisations,
     call: &Call,
@@ -68,8 +68,9 @@ async fn delete_step(
     organisation::lock_roles(&change, seen.role.owner_id, true).await?;
     role::Entity::find_by_id(id).lock(LockType::Update).one(change.connection()).await?;
     let found = authorise(call, &change, id).await?;
-    let mut record =
-        Record::of("role", id, found.organisation).detail(AuditDetail::Key(found.role.key.clone()));
+    let mut record = Record::of("role", id, found.organisation)
+        .detail(AuditDetail::Key(found.role.key.clone()))
+        .detail(AuditDetail::RoleName(found.role.display_name.clone()));
     let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
@@ -82,13 +83,16 @@ async fn delete_step(
             let to_self = membership_role::is_direct(&change, call.subject, id).await?;
             let grantor = Grantor { to_self, ..grantor };
             let replacement = grantor.replace(id, find_replacement(&change, &found, key).await?)?;
-            if found.organisation == organisation::PLATFORM
-                && let Some(difference) = replace_batch(&change, &found.role, &replacement).await?
-            {
-                consequences::apply(&change, difference, Cause::Batch(found.role.owner_id)).await?;
+            if replace_batch(call, &change, &found, &replacement).await? {
                 return change.commit_batch(call).await.map(|()| None);
             }
-            record = record.detail(AuditDetail::Replacement(replacement.role().key.to_string()));
+            let key = replacement.role().key.clone();
+            record = record.detail(AuditDetail::Replacement(key.clone()));
+            // These tell a reader whose role the key means.
+            record = record.detail(match found.role.is_application_role {
+                true => AuditDetail::Access(found.role.owner_id, key),
+                false => AuditDetail::Roles(key),
+            });
             replace(&change, &found, &replacement).await?;
         }
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
@@ -149,28 +153,35 @@ async fn find_replacement(
     })
 }
 
-/// Replaces a platform application's role in one batch of access, invitations or requests, if any fills a batch.
+/// Replaces a role for one batch of its holders, or else in one batch of a platform application's invitations or
+/// requests. Returns false if none of them fills a batch.
 async fn replace_batch(
+    call: &Call,
     change: &Change<'_>,
-    old: &role::Model,
+    found: &VisibleRole,
     new: &Replacement,
-) -> Result<Option<Difference>, DbErr> {
-    if let Some(difference) = new.write_batch(change).await? {
-        return Ok(Some(difference));
+) -> Result<bool, DbErr> {
+    let old = &found.role;
+    if let Some(difference) = new.write_batch(change, old, call.subject, change.now).await? {
+        consequences::apply(change, difference, Cause::Exchange(old)).await?;
+        return Ok(true);
     }
-    let has_replaced = usage::replace_in_batch(change, old, new.role(), change.now).await?;
-    Ok(has_replaced.then(Difference::default))
+    let has_replaced = found.organisation == organisation::PLATFORM
+        && usage::replace_in_batch(change, old, new.role(), change.now).await?;
+    if has_replaced {
+        consequences::apply(change, Difference::default(), Cause::Batch(old.owner_id)).await?;
+    }
+    Ok(has_replaced)
 }
 
 async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Replacement) -> Result<(), DbErr> {
     let VisibleRole { role: old, organisation, .. } = found;
-    let (difference, duplicates) = if old.is_application_role {
-        let difference = new.write_access(change).await?;
+    let difference = new.write_rest(change, old, change.now).await?;
+    let duplicates = if old.is_application_role {
         usage::replace_in_application(change, old, new.role(), *organisation).await?;
-        (difference, Vec::new())
+        Vec::new()
     } else {
-        let difference = new.write_below(change, old.owner_id, change.now).await?;
-        (difference, usage::replace(change, old, new.role()).await?)
+        usage::replace(change, old, new.role()).await?
     };
     consequences::apply(change, difference, Cause::Replacement { old, duplicates }).await
 }

@@ -2,7 +2,7 @@
 
 use api::organisation::v1::{ApplicationAccessChanged, MembershipChanged};
 use db::DbErr;
-use kernel::{AuditAction, AuditDetail, AuditReason, Mask};
+use kernel::{AuditAction, AuditDetail, AuditReason, Mask, Uuid};
 use sea_orm::EntityTrait as _;
 use service::Event;
 
@@ -11,7 +11,7 @@ use crate::{
     domain::role::Roles,
     entity::application,
     foundation::{
-        audit::write::Record,
+        audit::{rights::AccessKeys, write::Record},
         change::Change,
         grants::{Difference, Effect, MemberKey},
     },
@@ -42,16 +42,17 @@ pub(super) async fn announce(
             Effect::Begun => api::events::MEMBERSHIP_BEGUN,
             Effect::Suspended => api::events::MEMBERSHIP_SUSPENDED,
             Effect::Resumed => api::events::MEMBERSHIP_RESUMED,
-            Effect::Ended if matches!(cause, Cause::Expiry | Cause::Renewal) => {
+            Effect::Ended { .. } if matches!(cause, Cause::Expiry | Cause::Renewal) => {
                 api::events::MEMBERSHIP_ENDED
             }
-            Effect::Ended => api::events::MEMBERSHIP_REMOVED,
+            Effect::Ended { .. } => api::events::MEMBERSHIP_REMOVED,
             Effect::AccessGranted { .. } => api::events::APPLICATION_ACCESS_GRANTED,
-            Effect::AccessWithdrawn(_) => api::events::APPLICATION_ACCESS_WITHDRAWN,
+            Effect::AccessWithdrawn(..) => api::events::APPLICATION_ACCESS_WITHDRAWN,
         };
         let organisation_id = organisation.to_string();
         let subject_id = subject.to_string();
-        if let Effect::AccessGranted { application: id, .. } | Effect::AccessWithdrawn(id) = *effect
+        if let Effect::AccessGranted { application: id, .. } | Effect::AccessWithdrawn(id, _) =
+            *effect
         {
             let application_id = id.to_string();
             let event = ApplicationAccessChanged { application_id, organisation_id, subject_id };
@@ -75,7 +76,7 @@ pub(super) async fn announce(
                 webhooks::access::about_new_attributes(change, subject, organisation).await?;
             }
             // A new member's access has effects of its own. That of an ended one is gone: see `endings::end`.
-            Effect::Created { .. } | Effect::Ended => {}
+            Effect::Created { .. } | Effect::Ended { .. } => {}
             _ => webhooks::access::about_member(change, subject, organisation).await?,
         }
         let event = MembershipChanged { organisation_id, subject_id };
@@ -89,6 +90,12 @@ pub(super) fn records(difference: &Difference, cause: &Cause<'_>) -> Vec<Record>
     difference.0.iter().map(|(member, effect)| record(*member, effect, cause)).collect()
 }
 
+/// Returns the record of a withdrawal from a person for whom these roles only waited.
+pub(super) fn withdrawal(member: MemberKey, application: Uuid, roles: &Roles) -> Record {
+    let effect = Effect::AccessWithdrawn(application, roles.clone());
+    record(member, &effect, &Cause::Withdrawal(member, application, roles))
+}
+
 /// Returns the action of the call that has this effect, for changes that no such call has made.
 pub(crate) fn action_of(effect: &Effect) -> AuditAction {
     match effect {
@@ -96,70 +103,85 @@ pub(crate) fn action_of(effect: &Effect) -> AuditAction {
         Effect::Updated { .. } | Effect::Begun => AuditAction::MembersUpdate,
         Effect::Suspended => AuditAction::MembersSuspend,
         Effect::Resumed => AuditAction::MembersResume,
-        Effect::Ended => AuditAction::MembersRemove,
+        Effect::Ended { .. } => AuditAction::MembersRemove,
         Effect::AccessGranted { .. } => AuditAction::ApplicationsGrantAccess,
-        Effect::AccessWithdrawn(_) => AuditAction::ApplicationsWithdrawAccess,
+        Effect::AccessWithdrawn(..) => AuditAction::ApplicationsWithdrawAccess,
     }
 }
 
-pub(super) fn record(
-    (subject, organisation): MemberKey,
-    effect: &Effect,
-    cause: &Cause<'_>,
-) -> Record {
-    let member = Record::of("membership", subject, organisation);
-    let access = |id| {
-        Record::of("application_access", subject, organisation).detail(AuditDetail::Application(id))
+fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>) -> Record {
+    let record = match effect {
+        Effect::AccessGranted { application: id, .. } | Effect::AccessWithdrawn(id, _) => {
+            Record::of("application_access", subject, organisation)
+                .detail(AuditDetail::Application(*id))
+        }
+        _ => Record::of("membership", subject, organisation),
     };
-    let with_reason = |roles: &Roles, reason| {
-        [AuditDetail::Roles(roles.to_string()), AuditDetail::Reason(reason)]
-    };
-    let update = |mask, before: &Roles, roles: &Roles| {
-        [
-            AuditDetail::Changed(mask),
-            AuditDetail::Before(before.to_string()),
-            AuditDetail::Roles(roles.to_string()),
-        ]
-    };
-    let record = match (effect, cause) {
-        (Effect::Created { roles, .. }, Cause::Addition { is_move: true, .. })
-        | (Effect::Ended, &Cause::MemberMove(roles)) => {
-            member.details(with_reason(roles, AuditReason::MemberMoved))
-        }
-        (Effect::Created { roles, .. }, _)
-        | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
-        | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
-            member.detail(AuditDetail::Roles(roles.to_string()))
-        }
-        (Effect::Ended, Cause::Erasure(roles)) => {
-            member.details(with_reason(roles, AuditReason::AccountDeleted))
-        }
-        (Effect::Ended, Cause::BindingLeft(roles)) => {
-            member.details(with_reason(roles, AuditReason::OrganisationMoved))
-        }
-        (Effect::Updated { before, roles, .. }, Cause::Update(mask, validity, _)) => {
-            let valid_from = AuditDetail::ValidFrom(validity.valid_from);
-            let expires_at = AuditDetail::ExpiresAt(validity.expires_at);
-            member
-                .details(update(Mask::clone(mask), before, roles))
-                .details(mask.has("valid_from").then_some(valid_from))
-                .details(mask.has("expires_at").then_some(expires_at))
-        }
-        (Effect::Updated { before, roles, .. }, _) => {
-            member.details(update(Mask::of(&["roles"]), before, roles))
-        }
-        (Effect::Begun | Effect::Suspended | Effect::Resumed | Effect::Ended, _) => member,
-        (Effect::AccessGranted { application: id, roles, .. }, _) => {
-            access(*id).detail(AuditDetail::Roles(roles.to_string()))
-        }
-        (Effect::AccessWithdrawn(id), _) => access(*id),
-    };
+    let record = with_changes(record.details(circumstances(effect, cause)), effect);
     match cause {
-        Cause::Invitation(id, _) => record.invitation(*id),
+        Cause::Invitation(accepted, _) => {
+            record.invitation(accepted.id).details(accepted.join_link_id.map(AuditDetail::JoinLink))
+        }
         Cause::Approval(id, _) => record.access_request(*id),
         Cause::Founding | Cause::Groups | Cause::Import(..) | Cause::BindingLeft(_) => {
             record.action(action_of(effect))
         }
         _ => record,
+    }
+}
+
+/// Returns the details that depend on the cause: the roles that the call was about, and its reason.
+fn circumstances(effect: &Effect, cause: &Cause<'_>) -> Vec<AuditDetail> {
+    let keys = |roles: &Roles| AuditDetail::Roles(roles.to_string());
+    let with_reason = |roles, reason| vec![keys(roles), AuditDetail::Reason(reason)];
+    match (effect, cause) {
+        (_, Cause::Exchange(old) | Cause::Replacement { old, .. }) => {
+            vec![AuditDetail::Role(old.id), AuditDetail::RoleName(old.display_name.clone())]
+        }
+        (Effect::Created { roles, .. }, Cause::Addition { is_move: true, .. })
+        | (Effect::Ended { .. }, &Cause::MemberMove(roles)) => {
+            with_reason(roles, AuditReason::MemberMoved)
+        }
+        (Effect::Created { roles, .. } | Effect::AccessGranted { roles, .. }, _)
+        | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
+        | (Effect::Ended { .. }, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
+            vec![keys(roles)]
+        }
+        (Effect::Ended { .. }, Cause::Erasure(roles)) => {
+            with_reason(roles, AuditReason::AccountDeleted)
+        }
+        (Effect::Ended { .. }, Cause::BindingLeft(roles)) => {
+            with_reason(roles, AuditReason::OrganisationMoved)
+        }
+        (Effect::Updated { before, after, .. }, _) => {
+            let mask = match cause {
+                Cause::Update(mask, ..) => Mask::clone(mask),
+                _ => Mask::of(&["roles"]),
+            };
+            vec![AuditDetail::Changed(mask), AuditDetail::Before(before.to_string()), keys(after)]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Adds all that the member has gained and lost. A reader who follows only these details knows their rights.
+fn with_changes(record: Record, effect: &Effect) -> Record {
+    match effect {
+        Effect::Created { roles, validity, is_suspended, .. } => record
+            .role_changes("", &roles.to_string())
+            .dates(*validity)
+            .details(is_suspended.then_some(AuditDetail::State("suspended"))),
+        Effect::Updated { before, after, validity_before, validity, .. } => record
+            .role_changes(&before.to_string(), &after.to_string())
+            .date_changes(*validity_before, *validity),
+        Effect::Ended { roles, access } => {
+            let access = access.iter().map(|(id, roles)| (*id, roles.to_string())).collect();
+            record.role_changes(&roles.to_string(), "").access_changes(&access, &AccessKeys::new())
+        }
+        Effect::AccessGranted { added, lost, .. } => {
+            record.role_changes(&lost.to_string(), &added.to_string())
+        }
+        Effect::AccessWithdrawn(_, lost) => record.role_changes(&lost.to_string(), ""),
+        Effect::Begun | Effect::Suspended | Effect::Resumed => record,
     }
 }

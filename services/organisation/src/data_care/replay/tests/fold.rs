@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use api::organisation::v1::AuditRecord;
 use kernel::Uuid;
 
-use super::super::{Loss, plan::Plan};
+use super::super::{Loss, loss::Task, plan::Plan};
 use crate::testing::Dice;
 
 const ADA: Uuid = Uuid::from_u128(1);
@@ -213,4 +213,16 @@ fn a_late_record_counts_only_if_the_backup_has_no_later_one() {
         let plan = fold(&[late], &[record(resumed_at, "users.resume user")]);
         assert_eq!(plan.standing(&Loss::Suspension(ADA)).is_some(), stands);
     }
+}
+
+#[test]
+fn the_holders_of_a_deleted_role_are_a_task_only_if_the_deletion_did_not_finish() {
+    let holder = record(1, &format!("roles.delete membership;role={ADA};removed_roles=a"));
+    let standing = |plan: Plan| {
+        Vec::from_iter(plan.entries.keys().filter(|loss| plan.standing(loss).is_some()).cloned())
+    };
+    let unfinished = fold(std::slice::from_ref(&holder), &[]);
+    assert_eq!(standing(unfinished), [Loss::Task(Task::RoleReplacement, ADA)]);
+    let finished = fold(&[holder, record(2, "roles.delete role;key=a;replacement=b")], &[]);
+    assert_eq!(standing(finished), [Loss::RoleDeletion(ADA)]);
 }
