@@ -103,7 +103,7 @@ member-remove-sent =
        *[other] { $count } Einladungen dieser Person sind offen. Werden ihre Links ungültig, bietet die nächste Seite die Übernahme an.
     }
 member-remove-all = Überall aus { $organisation } entfernen
-member-remove-all-about = Die Person verliert alle Rechte und Einladungen, hier und bei: { $places }. Einen Tag lang können Sie die Mitgliedschaften wiederherstellen.
+member-remove-all-about = Die Person verliert dort alle Mitgliedschaften, Einladungen und Anträge, auch in geschlossenen Organisationen. Beitrittslinks lassen sie nicht mehr zu. Einen Tag lang können Sie die Mitgliedschaften wiederherstellen.
 member-remove-all-button = Jetzt überall entfernen
 removal-elsewhere =
     { $count ->
@@ -160,6 +160,18 @@ removal-matches-about =
     } Sie selbst und Eingeladene sind ausgenommen.
 removal-below = Auch dort entfernen
 removal-stays = hier entfernt, aber noch Mitglied bei: { $places }.
+removal-only-elsewhere = ist hier kein Mitglied, aber noch Mitglied bei: { $places }.
+removal-no-member = ist hier kein Mitglied, daher wurde keine Mitgliedschaft beendet.
+removal-revoked =
+    { $count ->
+        [one] eine offene Einladung wurde widerrufen.
+       *[other] { $count } offene Einladungen wurden widerrufen.
+    }
+removal-withdrawn =
+    { $count ->
+        [one] ein offener Antrag wurde zurückgezogen.
+       *[other] { $count } offene Anträge wurden zurückgezogen.
+    }
 removal-more = weiteren Unterorganisationen
 removal-hidden = geschlossene Unterorganisation
 removal-above-ceiling = bleibt Mitglied. Die Person hat dort Rechte, die Sie nicht haben.
@@ -552,7 +564,25 @@ history-applications-resend-failed-callbacks = { $who } hat fehlgeschlagene Webh
 history-applications-send-test-callback = { $who } hat einen Test-Webhook an die Anwendung { $thing } gesendet.
 history-applications-rotate-callback-secret = { $who } hat ein neues Secret für die Anwendung { $thing } erzeugt.
 history-applications-rotate-client-secret = { $who } hat ein neues Secret erzeugt, mit dem { $thing } Personen anmeldet.
-history-applications-grant-access = { $who } hat für { $whom } den Zugang zu { $thing } als { $roles } eingerichtet.
+history-applications-grant-access = { $who } hat die Rollen von { $whom } in { $thing } auf { $roles } gesetzt.
+history-access-gave = { $who } hat für { $whom } den Zugang zu { $thing } als { $roles } eingerichtet.
+history-access-moved = Der Zugang von { $whom } zu { $thing } ist beendet, weil { $who } die Organisation verschoben hat.
+history-approved = { $who } hat { $count ->
+    [one] die Rolle
+   *[other] die Rollen
+    } { $roles } für { $whom } genehmigt.
+history-holder = { $who } hat die Rolle { $role } gelöscht, die { $whom } hatte.
+history-holder-in-application = { $who } hat die Rolle { $role } gelöscht, die { $whom } in { $thing } hatte.
+history-role-replaced = { $who } hat die Rolle { $role } gelöscht und durch { $replacement } ersetzt.
+history-note-access = In Anwendungen: { $what }.
+history-note-added = Neue Rollen: { $what }.
+history-note-removed = Entzogene Rollen: { $what }.
+history-note-start = Erster Tag: { $date }.
+    .changed = Erster Tag: { $date } (vorher: { $before }).
+history-note-end = Letzter Tag: { $date }.
+    .changed = Letzter Tag: { $date } (vorher: { $before }).
+history-no-date = keiner
+history-note-join-link = Beitrittslink: erstellt am { $time }.
 history-applications-withdraw-access = { $who } hat den Zugang von { $whom } zu { $thing } beendet.
 history-roles-create = { $who } hat die Rolle { $thing } angelegt.
 history-roles-update = { $who } hat die Rolle { $thing } geändert.
@@ -924,6 +954,7 @@ role-delete = Diese Rolle löschen
 role-delete-button = Jetzt löschen
 role-replacement = Wer die Rolle hat, bekommt stattdessen
 role-nobody = Nichts, denn niemand hat sie
+role-wrong-name = Geben Sie einen Namen ein, den keine andere Rolle hat: höchstens 200 Zeichen, ohne unsichtbare Zeichen.
 role-exists = Es gibt schon eine Rolle mit diesem Namen. Wählen Sie einen anderen.
 role-held = Es gibt Personen, die diese Rolle haben, mit ihr eingeladen sind oder sie aus einer Gruppe erhalten. Wählen Sie die Rolle, die sie stattdessen bekommen.
 role-above-ceiling = Das geht nicht: Es würde Rechte ändern, die Sie selbst nicht oder nicht auf Dauer haben.
@@ -1750,6 +1781,13 @@ invite-attributes-forbidden = Sie dürfen keine Attribute setzen. Leeren Sie die
 invite-one-phone = Eine Telefonnummer gehört zu einer Person. Laden Sie eine Person ein, oder lassen Sie das Feld leer.
 invite-phone-hint = Mit Ländervorwahl, etwa +49 30 23125 000. Wenn Sie mehrere Personen einladen, lassen Sie das Feld leer: Jede gibt ihre eigene ein.
 invite-days = Erster und letzter Tag
+    .until = Letzter Tag: { $date }
+    .later = Diese Person hat diese Rollen erst ab ihrem ersten Tag. Ändern Sie diesen Tag auf ihrer Seite.
+    .kept = Die Mitgliedschaft dieser Person endet am { $date }. Ohne letzten Tag unten übernimmt die Einladung diesen.
+    .elsewhere = Die Person behält ihre Rollen bis zum Ende dieses Tages, in der Zeitzone der jeweiligen Organisation.
+invite-promote = Die Rolle jetzt an Mitglieder vergeben
+    .unconfirmed = Ein Mitglied erhält diese Rolle sofort, ohne Einladung. Bestätigen Sie das für jedes Mitglied mit einem Häkchen.
+    .box = Die Rolle { $role } bei { $organisation } an { $person } vergeben
 invite-first-day = Erster Tag
 invite-days-member = Diese Person ist schon Mitglied. Lassen Sie die Datumsfelder leer, und setzen Sie den letzten Tag auf ihrer Seite.
 invite-days-rows = Bei eingefügten Zeilen stehen der erste und der letzte Tag in Spalten. Ergänzen Sie diese, und lassen Sie die Datumsfelder unten leer.
@@ -1757,7 +1795,7 @@ invite-more-fields = Nachricht, Name und mehr
     .without-name = Nachricht und mehr
 invite-role = Rolle in der Organisation
 invite-elsewhere = Auch in andere Organisationen einladen
-    .hint = Jede Organisation sendet ihre eigene E-Mail.
+    .hint = Jede Organisation sendet ihre eigene E-Mail und zählt Tage in ihrer eigenen Zeitzone.
     .more = Nur die ersten hundert sind aufgeführt. Öffnen Sie eine andere, um dorthin einzuladen.
     .choose = Wählen Sie mindestens eine der aufgeführten Organisationen.
     .most = Ein Formular sendet höchstens 100 Einladungen. Wählen Sie weniger Personen oder Organisationen.
@@ -1790,6 +1828,7 @@ invite-changed-about = Mitglieder brauchen keine Einladung. Deshalb wurde keine 
 invite-rest = Noch nicht eingeladen
 invited-many = { $count } Personen sind eingeladen
 invited-before = Schon früher eingeladen
+    .differs = Eine frühere Einladung nennt nicht alle diese Rollen oder hat andere Tage. Öffnen Sie sie, um sie zu ändern.
 invited-before-about = Hier gibt es schon eine Einladung. Darum wurde keine neue E-Mail gesendet. Die Einladung behält ihre Rolle; für eine andere öffnen und ändern Sie die Einladung.
 invitations-settled = Abgeschlossen
 invitations-count =
@@ -1813,7 +1852,7 @@ invitation-remind-about = Das Mitglied bekommt eine E-Mail mit der Adresse der A
 invitation-remind-no-access = Es wurde keine E-Mail gesendet, weil diese Person die Anwendung zurzeit nicht nutzen kann. Prüfen Sie ihre Mitgliedschaft, und gewähren Sie ihr Zugang.
 invitation-taken-back = Die Einladung an { $email } ist widerrufen. Der Link funktioniert nicht mehr.
 allow-about = Falls das Postfach wieder funktioniert, kann die Einladung erneut gesendet werden. Der E-Mail-Anbieter der Plattform sperrt die Adresse womöglich weiterhin.
-allow-mail-about = Falls das Postfach wieder funktioniert, kann diese E-Mail noch einmal gesendet werden. Der E-Mail-Anbieter der Plattform sperrt die Adresse womöglich weiterhin.
+allow-mail-about = Falls das Postfach wieder funktioniert, erlauben Sie E-Mails wieder, und senden Sie diese dann erneut. Der E-Mail-Anbieter der Plattform sperrt die Adresse womöglich weiterhin.
 allow-member-about = Funktioniert das Postfach wieder?
 allow-done = E-Mails gehen wieder an diese Adresse. Der E-Mail-Anbieter der Plattform sperrt die Adresse womöglich weiterhin.
 invitation-repeat = Erneut einladen
@@ -1833,7 +1872,7 @@ invitation-changed-fields = Jemand anderes hat geändert: { $fields }. Was Sie e
 invitation-institution = Einrichtung
 invitation-begins = Mitglied ab
 invitation-ends = Mitglied bis
-invitation-dates-hint = Ohne Datum beginnt die Mitgliedschaft sofort und ist unbefristet.
+invitation-dates-hint = Ohne Datum beginnt die Mitgliedschaft sofort und ist unbefristet. Ein Mitglied behält seinen letzten Tag.
 invitation-life-hint = Der letzte Tag, an dem der Link funktioniert, höchstens 90 Tage von heute an.
 mail-invitation = Einladung
 mail-reminder = Erinnerung
@@ -1894,6 +1933,7 @@ join-link-title = Beitrittslink
     .offer = Führt zu
     .created = Erstellt
     .origin = Die Person hat diese Einladung mit einem Beitrittslink angefordert
+    .not-for-readers = Wer den Link auf dieser Seite sehen kann, kann damit nicht beitreten.
     .hidden = Den Link selbst sieht nur, wer diese Rollen anbieten darf.
     .not-resendable = Diese Einladung stammt von einem Beitrittslink und lässt sich nicht erneut senden. Wenn die Person beitreten soll, laden Sie sie selbst ein. Widerrufen Sie vorher diese Einladung, falls sie noch offen ist.
 join-link-gone = Dieser Beitrittslink wurde nicht gefunden
@@ -2052,6 +2092,7 @@ import-refresh-stop = Nicht mehr aktualisieren
 import-refresh = Seite aktualisieren
 import-paused = Es wurden zu viele Personen auf einmal eingeladen. Die übrigen folgen automatisch ab { $time }.
 import-stopped-about = Die Person, die dies gestartet hat, darf hier niemanden mehr einladen. Sie können in Ihrem eigenen Namen weitermachen.
+import-moved = Die Organisation wurde nach dem Hochladen verschoben. Laden Sie die Datei noch einmal hoch.
 import-mails-continue = Das Anhalten betrifft nur die übrigen Zeilen. Wer schon eingeladen ist, erhält die E-Mail trotzdem, außer Sie widerrufen die Einladung.
 import-mails-done = Es wartet keine E-Mail mehr. Jede Einladung zeigt, ob ihre E-Mail gesendet werden konnte.
 import-ignored = Diese Spalten werden nicht verwendet: { $columns }

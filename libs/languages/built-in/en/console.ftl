@@ -103,7 +103,7 @@ member-remove-sent =
        *[other] { $count } invitations from this person are pending. If their links stop working, the next page offers to take them over.
     }
 member-remove-all = Remove from all of { $organisation }
-member-remove-all-about = The person loses all rights and invitations, here and in: { $places }. For a day, you can restore the memberships.
+member-remove-all-about = The person loses all memberships, invitations and requests there, also in closed organisations. Join links no longer admit them. For a day, you can restore the memberships.
 member-remove-all-button = Remove everywhere now
 removal-elsewhere =
     { $count ->
@@ -160,6 +160,18 @@ removal-matches-about =
     } You and invited people are left out.
 removal-below = Remove from these too
 removal-stays = removed here, but still a member of: { $places }.
+removal-only-elsewhere = is no member here, but still a member of: { $places }.
+removal-no-member = is no member here, so no membership has ended.
+removal-revoked =
+    { $count ->
+        [one] one pending invitation was revoked.
+       *[other] { $count } pending invitations were revoked.
+    }
+removal-withdrawn =
+    { $count ->
+        [one] one pending request was withdrawn.
+       *[other] { $count } pending requests were withdrawn.
+    }
 removal-more = more sub-organisations
 removal-hidden = a closed sub-organisation
 removal-above-ceiling = stays a member. The person has permissions there that you do not have.
@@ -552,7 +564,25 @@ history-applications-resend-failed-callbacks = { $who } resent failed webhooks o
 history-applications-send-test-callback = { $who } sent a test webhook to the application { $thing }.
 history-applications-rotate-callback-secret = { $who } made a new secret for the application { $thing }.
 history-applications-rotate-client-secret = { $who } made a new secret with which { $thing } signs people in.
-history-applications-grant-access = { $who } gave { $whom } access to { $thing } as { $roles }.
+history-applications-grant-access = { $who } set the roles of { $whom } in { $thing } to { $roles }.
+history-access-gave = { $who } gave { $whom } access to { $thing } as { $roles }.
+history-access-moved = The access of { $whom } to { $thing } ended, because { $who } moved the organisation.
+history-approved = { $who } approved { $count ->
+    [one] the role
+   *[other] the roles
+    } { $roles } for { $whom }.
+history-holder = { $who } deleted the role { $role }, which { $whom } had.
+history-holder-in-application = { $who } deleted the role { $role }, which { $whom } had in { $thing }.
+history-role-replaced = { $who } deleted the role { $role }, and replaced it with { $replacement }.
+history-note-access = In applications: { $what }.
+history-note-added = Roles added: { $what }.
+history-note-removed = Roles removed: { $what }.
+history-note-start = First day: { $date }.
+    .changed = First day: { $date } (before: { $before }).
+history-note-end = Last day: { $date }.
+    .changed = Last day: { $date } (before: { $before }).
+history-no-date = none
+history-note-join-link = Join link: created { $time }.
 history-applications-withdraw-access = { $who } ended the access of { $whom } to { $thing }.
 history-roles-create = { $who } created the role { $thing }.
 history-roles-update = { $who } changed the role { $thing }.
@@ -924,6 +954,7 @@ role-delete = Delete this role
 role-delete-button = Delete it now
 role-replacement = Its members get instead
 role-nobody = Nothing, because nobody has it
+role-wrong-name = Enter a name that no other role has: at most 200 characters, without hidden characters.
 role-exists = There is a role with this name already. Choose another name.
 role-held = People have this role, are invited with it, or get it from a group. Choose the role that they get instead.
 role-above-ceiling = You cannot do this: it would change rights that you do not have yourself, or have only for a limited time.
@@ -1750,6 +1781,13 @@ invite-attributes-forbidden = You may not set attributes. Empty this field, or a
 invite-one-phone = A phone number belongs to one person. Invite one person, or leave it empty.
 invite-phone-hint = With its country code, such as +44 20 7946 0000. If you invite several people, leave it empty: each enters their own.
 invite-days = First and last day
+    .until = Last day: { $date }
+    .later = This person has these roles only from their first day on. Change that day on their page.
+    .kept = This person’s membership ends on { $date }. Without a last day below, the invitation takes that one.
+    .elsewhere = The person keeps the roles until the end of this day, in each organisation’s own time zone.
+invite-promote = Grant the role to members now
+    .unconfirmed = A member gets this role at once, without an invitation. Tick each member to confirm that.
+    .box = Grant { $person } the role { $role } at { $organisation }
 invite-first-day = First day
 invite-days-member = This person is a member already. Leave the days empty, and set a last day on their page.
 invite-days-rows = Pasted rows take their first and last days from columns. Add those, and leave the days below empty.
@@ -1757,7 +1795,7 @@ invite-more-fields = Message, name and more
     .without-name = Message and more
 invite-role = Role in the organisation
 invite-elsewhere = Also invite into other organisations
-    .hint = Each organisation sends its own email.
+    .hint = Each organisation sends its own email, and counts days in its own time zone.
     .more = Only the first hundred are listed. Open another one to invite into it.
     .choose = Choose at least one of the listed organisations.
     .most = One form sends at most 100 invitations. Choose fewer people or organisations.
@@ -1790,6 +1828,7 @@ invite-changed-about = Members need no invitation, so no email was sent.
 invite-rest = Not invited yet
 invited-many = { $count } people are invited
 invited-before = Invited before
+    .differs = An earlier invitation does not name all of these roles, or has other days. Open it to change it.
 invited-before-about = They already have an invitation, so no new email was sent. It keeps its role; to offer another one, open the invitation and change it.
 invitations-settled = Closed
 invitations-count =
@@ -1813,7 +1852,7 @@ invitation-remind-about = The member gets an email with the address of the appli
 invitation-remind-no-access = No email was sent, because this person cannot use the application now. Check their membership, and give them access.
 invitation-taken-back = The invitation of { $email } is revoked. Its link no longer works.
 allow-about = If the mailbox works again, the invitation can go out once more. The platform’s email provider may still block the address.
-allow-mail-about = If the mailbox works again, this email can go out once more. The platform’s email provider may still block the address.
+allow-mail-about = If the mailbox works again, allow emails again, and then resend this one. The platform’s email provider may still block the address.
 allow-member-about = Is their mailbox working again?
 allow-done = Emails go to this address again. The platform’s email provider may still block the address.
 invitation-repeat = Invite again
@@ -1833,7 +1872,7 @@ invitation-changed-fields = Somebody else has changed: { $fields }. What you hav
 invitation-institution = Institution
 invitation-begins = Member from
 invitation-ends = Member until
-invitation-dates-hint = Without dates, the membership begins at once and has no end.
+invitation-dates-hint = Without dates, the membership begins at once and has no end. A member keeps their last day.
 invitation-life-hint = The last day on which the link works, at most 90 days from now.
 mail-invitation = Invitation
 mail-reminder = Reminder
@@ -1894,6 +1933,7 @@ join-link-title = Join link
     .offer = Leads to
     .created = Created
     .origin = The person asked for this invitation with a join link
+    .not-for-readers = The link admits nobody who can see it on this page.
     .hidden = Only people who may offer these roles can see the link itself.
     .not-resendable = This invitation came from a join link, and cannot be resent. If the person should join, invite them yourself. Revoke this invitation first, if it is still pending.
 join-link-gone = This join link was not found
@@ -2052,6 +2092,7 @@ import-refresh-stop = Stop updating
 import-refresh = Update this page
 import-paused = Too many people were invited at once. The rest will be invited automatically from { $time }.
 import-stopped-about = The person who started this may no longer invite people here. You can continue in your own name.
+import-moved = The organisation was moved after the upload. Upload the file again.
 import-mails-continue = Stopping affects only the remaining rows. People who are already invited still get their email, unless you revoke their invitation.
 import-mails-done = No email is waiting any more. Each invitation shows whether its email could be sent.
 import-ignored = These columns are not used: { $columns }

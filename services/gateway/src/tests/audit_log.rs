@@ -67,6 +67,7 @@ async fn the_history_is_filtered_and_keeps_its_filter() {
         organisation_id: "o1".to_owned(),
         actor_id: actor,
         action: "invitations.".to_owned(),
+        other_actions: vec!["join_links.".to_owned(), "invitation_imports.".to_owned()],
         from: day(1_777_593_600),
         // The last day is included.
         until: day(1_780_012_800),

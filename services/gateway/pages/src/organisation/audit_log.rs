@@ -6,6 +6,7 @@ mod message;
 mod names;
 mod note;
 mod part;
+mod rights;
 mod sentence;
 
 use std::collections::HashSet;

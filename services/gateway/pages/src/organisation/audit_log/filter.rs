@@ -115,6 +115,10 @@ impl Choice {
             actor_id: self.actor.clone(),
             person_id: self.person.clone(),
             action: if self.kind.is_empty() { String::new() } else { format!("{}.", self.kind) },
+            other_actions: match self.kind {
+                "invitations" => ["join_links.", "invitation_imports."].map(str::to_owned).into(),
+                _ => Vec::new(),
+            },
             from,
             until,
             refused: self.refused,

@@ -6,7 +6,7 @@ use kernel::{
     AuditReason, DetailKind, Uuid,
 };
 
-use super::names::{application, detail};
+use super::names::{application, detail, keys};
 
 /// Returns the identifier of the message that says what was done.
 pub(super) fn done(action: AuditAction, record: &AuditRecord) -> Option<String> {
@@ -107,7 +107,19 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         {
             "history-access-reviews-keep"
         }
-        ("membership", AccessRequestsApprove, _) => "history-gave",
+        ("membership", AccessRequestsApprove, _) => "history-approved",
+        ("membership", RolesDelete, _) => "history-holder",
+        ("application_access", RolesDelete, _) => "history-holder-in-application",
+        ("role", RolesDelete, _)
+            if !detail(record, DetailKind::Replacement).is_empty()
+                && !detail(record, DetailKind::RoleName).is_empty() =>
+        {
+            "history-role-replaced"
+        }
+        ("application_access", ApplicationsGrantAccess, _) if is_first_access(record) => {
+            "history-access-gave"
+        }
+        ("application_access", OrganisationsMove, _) => "history-access-moved",
         ("membership", UsersErase | UsersDispose | ServiceAccountsDelete, _) => "history-erased",
         (
             "application_access",
@@ -140,6 +152,9 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", _, _) if !has_reason && state == "accepted" => "history-needless",
         ("invitation", InvitationsCorrectEmail, _) if state == "revoked" => {
             "history-invitations-revoke"
+        }
+        ("invitation", ApplicationsGrantAccess, _) if state.is_empty() => {
+            "history-invitations-update"
         }
 
         ("access_request", MembersSuspend, Some(MembershipEnded)) => "history-request-suspended",
@@ -208,6 +223,14 @@ pub(super) fn account_update(record: &AuditRecord) -> Option<&'static str> {
         _ => (!detail(record, DetailKind::RecoveryCode).is_empty())
             .then_some("history-recovery-code"),
     }
+}
+
+/// Returns true if all roles of a grant are new, and none is lost. Records of earlier releases do not tell.
+fn is_first_access(record: &AuditRecord) -> bool {
+    let added = keys(record, DetailKind::AddedRoles);
+    !added.is_empty()
+        && added == keys(record, DetailKind::Roles)
+        && keys(record, DetailKind::RemovedRoles).is_empty()
 }
 
 fn membership_update(record: &AuditRecord) -> Option<&'static str> {

@@ -75,6 +75,9 @@ impl Names {
     pub fn thing(&self, record: &AuditRecord) -> Part {
         let id = application(record).unwrap_or(&record.target_id);
         let Some(name) = self.names.get(id) else {
+            if let Some(role) = deleted_role(record).filter(|_| record.target_kind == "role") {
+                return role;
+            }
             let key = detail(record, DetailKind::Key);
             return plain(if key.is_empty() {
                 translate("history-deleted")
@@ -89,26 +92,54 @@ impl Names {
 
     /// Returns the names of roles of the record's application, or else of its organisation.
     pub fn role_list(&self, record: &AuditRecord, keys: &[&str]) -> Part {
-        let place = application(record).unwrap_or(&record.organisation_id);
-        let name = |key: &&str| {
-            let name = self.names.get(&format!("{place}/{key}")).map_or(*key, String::as_str);
-            if application(record).is_some() {
-                application_role_name(name)
-            } else {
-                role_name(name)
+        let name = |key: &&str| self.role(record, application(record), key);
+        plain(Vec::from_iter(keys.iter().map(name)).join(", "))
+    }
+
+    /// Returns the names of roles as [`Self::role_list`] does, and then those in details such as `access=ID:a b`.
+    pub fn roles_and_access(&self, record: &AuditRecord, keys: &[&str], kind: DetailKind) -> Part {
+        let mut names =
+            Vec::from_iter((!keys.is_empty()).then(|| self.role_list(record, keys).text));
+        for (id, keys) in kind.access(&record.details) {
+            let application = self.names.get(id).cloned();
+            let application = application.unwrap_or_else(|| translate("history-deleted"));
+            for key in keys.split_whitespace() {
+                let role = self.role(record, Some(id), key);
+                names.push(format!("{role} ({})", kernel::isolate(&application)));
             }
-        };
-        let names = keys.iter().map(name).map(|it| kernel::isolate(&it).into_owned());
-        plain(names.collect::<Vec<_>>().join(", "))
+        }
+        plain(names.join(", "))
+    }
+
+    fn role(&self, record: &AuditRecord, application: Option<&str>, key: &str) -> String {
+        let place = application.unwrap_or(&record.organisation_id);
+        let name = self.names.get(&format!("{place}/{key}")).map_or(key, String::as_str);
+        let name =
+            if application.is_some() { application_role_name(name) } else { role_name(name) };
+        kernel::isolate(&name).into_owned()
     }
 }
 
-/// Returns the identifier of the application that a record's details name.
+/// Returns the name that a deleted role had. `None` in other records, and in those of earlier releases.
+pub(super) fn deleted_role(record: &AuditRecord) -> Option<Part> {
+    let name = DetailKind::RoleName.find(&record.details)?;
+    let is_of_application =
+        application(record).or(DetailKind::Access.find(&record.details)).is_some();
+    let name = if is_of_application { application_role_name(name) } else { role_name(name) };
+    Some(plain(kernel::isolate(&name).into_owned()))
+}
+
+/// Returns the identifier of the application whose roles a record is about. A join link's are the organisation's.
 pub(super) fn application(record: &AuditRecord) -> Option<&str> {
-    AuditDetail::find_application(&record.details)
+    AuditDetail::find_application(&record.details).filter(|_| record.target_kind != "join_link")
 }
 
 /// Returns the value of a detail such as `roles=admin user`; empty if the record does not have it.
 pub(super) fn detail(record: &AuditRecord, kind: DetailKind) -> &str {
     kind.find(&record.details).unwrap_or_default()
+}
+
+/// Returns the role keys in a detail.
+pub(super) fn keys(record: &AuditRecord, kind: DetailKind) -> Vec<&str> {
+    detail(record, kind).split_whitespace().collect()
 }
