@@ -55,7 +55,7 @@ pub use inactive::names_status;
 pub use meaning::{known_column, names_addresses, normalised, words};
 pub use quoted::has_quoted_text;
 pub use records::SEPARATORS;
-pub use role_names::role_names;
+pub use role_names::{folded_role_names, role_names};
 pub use rows::{Exclusion, Row, Rows};
 pub use summary::{RoleCount, SkippedLine, Summary, write_lines};
 pub use text::{Content, unicode_encoding};

@@ -8,6 +8,7 @@ pub(crate) mod list;
 pub(crate) mod list_permissions;
 mod reserved_definitions;
 pub(crate) mod store;
+pub(crate) mod unique_name;
 pub(crate) mod update;
 pub(crate) mod usage;
 

@@ -12,7 +12,7 @@ use crate::{
     entity::{imported_role, role},
     error::Error,
     foundation::grants::Grantor,
-    members::roles::{definition, store},
+    members::roles::{definition, store, unique_name},
 };
 
 /// Creates the role, unless it exists or was deleted since an import. A dry run adds it to `planned` instead.
@@ -28,7 +28,7 @@ pub(super) async fn import(
     let catalogue = Catalogue::lock(&change, planned, organisations, [&*line.application].into());
     let catalogue = catalogue.await?;
 
-    let (described, place) = match read(&catalogue, line, service.clock.new_id(), change.now) {
+    let (mut described, place) = match read(&catalogue, line, service.clock.new_id(), change.now) {
         Ok(read) => read,
         Err(reason) => return Ok(Outcome::Refused(reason)),
     };
@@ -50,6 +50,18 @@ pub(super) async fn import(
         }
         None => Outcome::Created,
     };
+    // A refusal would keep out all holders of the role, and other systems often call one `member`.
+    if outcome == Outcome::Created && unique_name::is_taken(&described, catalogue.roles.values()) {
+        let name = DisplayName::parse(&format!("{} ({})", described.display_name, described.key));
+        if let Ok(name) = name {
+            described.display_name = name.into();
+        }
+        if unique_name::is_taken(&described, catalogue.roles.values()) {
+            return Ok(Outcome::Refused("display_name: another role has this name".to_owned()));
+        }
+        let name = &described.display_name;
+        losses.push(format!("another role has its name, so the role is called {name:?}"));
+    }
     match (is_dry_run, &outcome) {
         (true, Outcome::Created) => planned.add_role(described),
         (true, _) => {}

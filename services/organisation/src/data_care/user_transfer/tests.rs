@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     an_import_gives_a_limited_application_only_where_it_is_booked,
     a_root_keeps_its_suspension_and_its_reserved_roles,
     an_existing_root_gains_restrictions_and_loses_none,
+    an_imported_role_gets_a_name_of_its_own,
     an_export_takes_a_roots_name_unless_it_is_ambiguous,
     a_root_takes_along_only_the_credentials_of_its_own_people
 );
@@ -86,6 +87,22 @@ async fn a_root_keeps_its_suspension_and_its_reserved_roles(test_infra: TestInfr
     exporter.catalogue(write).await.unwrap();
     assert_eq!(lines[0], Record::Organisation(root));
     assert!(matches!(&lines[1], Record::Organisation(school) if !school.suspended), "{lines:?}");
+}
+
+async fn an_imported_role_gets_a_name_of_its_own(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let role = Role { organisation: "north".into(), key: "member".into(), ..Default::default() };
+    for is_dry_run in [true, false] {
+        let mut importer =
+            Importer::open(&fixture.test_infra.infra, "old", is_dry_run).await.unwrap();
+        importer.organisation(&line("north", ""), &mut vec![]).await.unwrap();
+        let mut losses = Vec::new();
+        assert_eq!(importer.role(&role, &mut losses).await.unwrap(), Outcome::Created);
+        assert_eq!(
+            losses,
+            ["another role has its name, so the role is called \"member (member)\""]
+        );
+    }
 }
 
 async fn an_existing_root_gains_restrictions_and_loses_none(test_infra: TestInfra) {

@@ -31,7 +31,8 @@ enum Owner {
 /// tree with the built-in role gets the new one at once, so the caller needs every permission of both.
 ///
 /// Only a person can mark a role as invitable. A key is unique in its root or application, ignoring case. A
-/// root cannot reuse `owner`, `admin` or `support`. Event: `organisation.role.created.v1`.
+/// root cannot reuse `owner`, `admin` or `support`, nor the name of another of its roles.
+/// Event: `organisation.role.created.v1`.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Call,

@@ -5,10 +5,10 @@ use kernel::{AuditDetail, DisplayName, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
-use super::reserved_definitions;
+use super::{reserved_definitions, unique_name};
 use crate::{
     domain::role::{BuiltIn, RoleKey},
-    entity::{organisation, role},
+    entity::role,
     error::Error,
     foundation::{
         audit::write::Record,
@@ -83,9 +83,8 @@ async fn insert(
         let built_in = BuiltIn::ALL.into_iter().find(|it| it.key() == created.folded_key);
         return Err(Error::RoleExists { id: built_in.map(BuiltIn::id) });
     }
-    if created.replaces().is_some() {
-        organisation::lock_roles(change, created.owner_id, true).await?;
-    }
+    // This also takes the lock that the replacement of a built-in role needs.
+    unique_name::require(change, created, "display_name").await?;
     if !writers::roles::insert(change, created).await? {
         let existing = role::Entity::find()
             .filter(role::Column::OwnerId.eq(created.owner_id))

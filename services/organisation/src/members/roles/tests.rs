@@ -4,6 +4,7 @@ mod ceiling;
 mod delete;
 mod helpdesk;
 mod manage;
+mod names;
 mod replacing;
 mod reserved;
 

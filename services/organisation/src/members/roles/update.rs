@@ -1,9 +1,9 @@
 use api::organisation::v1::{RoleChanged, UpdateRoleRequest, UpdateRoleResponse};
-use kernel::{AuditDetail, DisplayName, Fields, Mask, parse_id};
+use kernel::{AuditDetail, DisplayName, Fields, Mask, fold, parse_id};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
-use super::{VisibleRole, definition, reserved_definitions};
+use super::{VisibleRole, definition, reserved_definitions, unique_name};
 use crate::{
     Organisations,
     domain::{
@@ -85,7 +85,9 @@ pub(crate) async fn update(
         found.rights.require_to_give_self(&Roles::from_iter([requested.role()]), None)?;
     }
     let gains_reach = requested.applies_below && !found.role.applies_below;
-    if is_wider || gains_reach || gains(&found.role, &requested) {
+    let gains_grantors = requested.invitable && !found.role.invitable
+        || requested.given_below != found.role.given_below && requested.given_below != Some(false);
+    if is_wider || gains_reach || gains_grantors || gains(&found.role, &requested) {
         found.rights.require_not_suspended()?;
     }
     if call.grantor_kind() == GrantorKind::ServiceAccount
@@ -105,6 +107,10 @@ pub(crate) async fn update(
         updated_at: change.now,
         ..requested
     };
+    // Roles from before the rule keep their names.
+    if fold(&changed.display_name) != fold(&found.role.display_name) {
+        unique_name::require(&change, &changed, "role.display_name").await?;
+    }
     let update = Update::new(role::Entity, Column::Id.eq(id), change.now)
         .set(Column::DisplayName, changed.display_name.as_str())
         .set(Column::Permissions, changed.permissions)
