@@ -53,12 +53,12 @@ pub(crate) async fn update(
     let change = service.begin(call).await?;
     let visible = find_visible_to(&change, id, call, change.now).await?;
     let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
-    // A suspension pauses no change that only takes access away, which the stored row will show.
+    // No state of the organisation refuses a change that only takes access away, which the stored row will show.
     let may_close = ["open", "for_organisations_below", "access_from_api", "device_grant"]
         .into_iter()
         .any(|field| mask.has(field));
     let is_action_paused = rights.is_action_paused && !may_close;
-    Rights { is_action_paused, ..rights.clone() }
+    Rights { is_action_paused, is_taking_away: may_close, ..rights.clone() }
         .require_at_known(Permission::ApplicationsManage)?;
     if let Some(key) = &settings.default_role {
         match role::find_one(&change, role::of_application(id), key).await? {
@@ -120,6 +120,7 @@ pub(crate) async fn update(
     let (changed, outdated) =
         update.exec_settings(&change, &found).await?.ok_or(Error::ApplicationNotFound)?;
     if !only_closes(&found, &changed) {
+        rights.require_not_archived()?;
         rights.require(Permission::ApplicationsManage)?;
     }
     if changed.default_role_id != found.default_role_id {

@@ -22,9 +22,13 @@ pub(crate) struct Rights {
     /// True if the organisation or one above it is archived.
     pub archived: bool,
     /// True if the platform has suspended the organisation's root. See [`suspended_root`].
+    ///
+    /// It is also true while rights are taken away in an archived organisation, where nobody may gain any either.
     pub suspended: bool,
     /// True if the rights serve an action that the suspension pauses.
     pub is_action_paused: bool,
+    /// True if the rights serve an action that takes rights away. See [`archived_read_only`].
+    pub is_taking_away: bool,
     /// The strength that an application's sign-in lacks here. No roles are held then.
     pub missing_strength: Option<Strength>,
     /// The root's reserved roles. Empty for the operator, who acts for the platform.
@@ -68,7 +72,7 @@ pub(crate) enum Denied {
     Hidden,
     /// The subject sees the organisation, but lacks this permission there.
     Missing(Permission),
-    /// The organisation is archived. It can only be read and restored.
+    /// The organisation is archived. It can only be read and restored, and lose rights.
     Archived,
     /// The platform has suspended the organisation's root.
     Suspended,
@@ -140,7 +144,7 @@ impl Rights {
     /// All permissions of the subject at the organisation.
     ///
     /// At an archived organisation, a subject who could restore it keeps the permissions to read it.
-    /// Everybody else has none.
+    /// Everybody else has none, except to take rights away.
     pub(crate) fn permissions(&self) -> Permissions {
         self.unless_archived(self.union(self.held.iter()))
     }

@@ -5,11 +5,14 @@
 
 use kernel::AuditAction;
 
-use super::{Denied, Rights, archived_read_only::WHEN_ARCHIVED};
+use super::{
+    Denied, Rights,
+    archived_read_only::{WHEN_ARCHIVED, takes_away},
+};
 use crate::domain::permission::{Permission, Permissions};
 
 /// The permissions that can take rights away. Every holder keeps these, and those of an archived organisation.
-const TAKING_AWAY: Permissions = Permissions::of(&[
+pub(super) const TAKING_AWAY: Permissions = Permissions::of(&[
     Permission::MembersUpdate,
     Permission::MembersSuspend,
     Permission::MembersRemove,
@@ -39,7 +42,13 @@ pub(crate) fn keeps(permission: Permission, is_held_at_platform: bool) -> bool {
 impl Rights {
     /// Returns the rights as they serve one action.
     pub(crate) fn for_action(self, action: AuditAction) -> Self {
-        Self { is_action_paused: self.suspended && !continues(action), ..self }
+        let is_taking_away = takes_away(action);
+        Self {
+            is_action_paused: self.suspended && !continues(action),
+            is_taking_away,
+            suspended: self.suspended || self.archived && is_taking_away,
+            ..self
+        }
     }
 
     /// Returns the answer to a permission check, which does not know the action.
@@ -50,7 +59,11 @@ impl Rights {
 
     /// Refuses a change that nobody makes in a suspended root, not even the platform.
     pub(crate) fn require_not_suspended(&self) -> Result<(), Denied> {
-        if self.suspended { Err(Denied::Suspended) } else { Ok(()) }
+        match (self.suspended, self.archived) {
+            (false, _) => Ok(()),
+            (true, true) => Err(Denied::Archived),
+            (true, false) => Err(Denied::Suspended),
+        }
     }
 
     /// Refuses a paused action, except to staff who keep its permission.
@@ -64,7 +77,8 @@ impl Rights {
 #[rustfmt::skip]
 fn continues(action: AuditAction) -> bool {
     use AuditAction::*;
-    matches!(
+    // The use case decides whether an update of an application only takes access away.
+    takes_away(action) && action != ApplicationsUpdate || matches!(
         action,
         // These change nothing.
         AccessRequestsGet | AccessRequestsList | AccessRequestsListOwn | AccessReviewsRead
@@ -74,13 +88,8 @@ fn continues(action: AuditAction) -> bool {
         | InvitationImportsListRows | InvitationsGet | InvitationsList | InvitationsListOwn | JoinLinksRead
         | MembersGet | MembersList | MembersListOwn | OrganisationsGet | OrganisationsGetPath | OrganisationsList
         | PermissionsExplain | PermissionsListSubject | RolesGet | RolesList | ApplicationsSendTestCallback
-        // These take rights away, or tell an application of that.
-        | AccessRequestsReject | AccessRequestsWithdraw | AccessReviewsClose | AccessReviewsCreate
-        | AccessReviewsDecide | AccessReviewsRemind | AccessReviewsUpdate | ApplicationsRemove
-        | ApplicationsResendFailedCallbacks | ApplicationsRotateCallbackSecret | ApplicationsRotateClientSecret
-        | ApplicationsWithdrawAccess | InvitationImportsDelete | InvitationImportsStop | InvitationsDecline
-        | InvitationsRevoke | JoinLinksRevoke | MembersRemove | MembersSuspend | OrganisationsArchive
-        // These can take rights away. They refuse any gain.
-        | ApiCredentialsCheck | ApplicationsGrantAccess | MembersUpdate | RolesDelete | RolesUpdate
+        // These lead to the loss of rights, or tell an application of that.
+        | AccessReviewsClose | AccessReviewsCreate | AccessReviewsDecide | AccessReviewsRemind | AccessReviewsUpdate
+        | ApplicationsResendFailedCallbacks | OrganisationsArchive
     )
 }

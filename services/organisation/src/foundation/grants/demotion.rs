@@ -25,10 +25,13 @@ pub(super) fn adds_only_lesser_roles(
     let added = after.without(before);
     let has_lesser_access = added.access.iter().all(|(application, access)| {
         let held = before.access.get(application).map(|it| direct(&it.roles)).unwrap_or_default();
-        access
-            .roles
-            .iter()
-            .all(|new| held.iter().any(|old| is_lesser(new, old, new.id == access.default_role)))
+        let is_kept = |id| after.access.get(application).is_some_and(|it| it.roles.contains(id));
+        access.roles.iter().all(|new| {
+            let is_default = new.id == access.default_role;
+            // An application may go by the key of a role without permissions, such as `admin`.
+            (is_default || !new.application_permissions.is_empty())
+                && held.iter().any(|old| !is_kept(old.id) && is_lesser(new, old, is_default))
+        })
     });
     let permissions = rights.given_by_all(&direct(&before.roles));
     has_lesser_access

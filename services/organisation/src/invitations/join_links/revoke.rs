@@ -35,7 +35,8 @@ pub(crate) async fn revoke(
     // The update waits for a use that has locked the link, so the query below finds its invitation.
     if join_link::revoke(&change, join_link::Column::Id.eq(id), change.now).await? {
         link.revoked_at = Some(change.now);
-        change.record(Record::of("join_link", id, link.organisation_id)).await?;
+        let record = Record::of("join_link", id, link.organisation_id);
+        change.record(crate::invitations::with_offer(record, &link.offer())).await?;
     }
     if revoke_invitations.unwrap_or(true) {
         end_invitations(&change, call, &rights, id).await?;

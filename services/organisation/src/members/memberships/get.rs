@@ -72,6 +72,8 @@ async fn allowed_changes(
         organisation::invitation_policy(database, organisation),
     )?;
     let member = &member.ok_or(Error::MembershipNotFound)?;
+    // An archived organisation allows the changes that take rights away.
+    let rights = rights.for_action(kernel::AuditAction::MembersUpdate);
     let rules = Rules { call, rights: &rights, member, now: service.clock.now() };
     let assignable: Vec<_> = assignable.iter().map(role::Model::role).collect();
     let mut allowed = rules.allowed_changes(&assignable, policy.approval_required());

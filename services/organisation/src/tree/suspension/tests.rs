@@ -286,7 +286,7 @@ async fn a_suspended_root_demotes_and_never_promotes_or_prolongs(test_infra: Tes
 
     suspend(platform, north, "").await.unwrap();
     for (role, expected) in
-        [("inspector", SUSPENDED), ("viewer", "OK"), ("editor", SUSPENDED), ("guest", "OK")]
+        [("inspector", SUSPENDED), ("viewer", "OK"), ("editor", SUSPENDED), ("guest", SUSPENDED)]
     {
         assert_eq!(grant(&[role]).await, expected, "{role}");
     }

@@ -208,6 +208,7 @@ pub(super) fn collect(rows: Vec<HeldRoleRow>) -> Rights {
         archived,
         suspended,
         is_action_paused: false,
+        is_taking_away: false,
         missing_strength: None,
         reserved: ReservedRoles(reserved),
         depth,
