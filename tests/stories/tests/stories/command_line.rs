@@ -256,9 +256,10 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
     mary.invite(&hillside, "private@example.com", "admin").await;
     let link = platform.link_mailed_to("tom@example.com").await;
 
-    let refusal =
-        usher.run("members remove tom@example.com --organisation NT-1 --recursive", 1).await.1;
-    assert!(refusal.contains("usher invitations revoke"));
+    usher.id("invitations create eve@example.com --organisation Hillside").await;
+    let printed =
+        usher.run("members remove eve@example.com --organisation NT-1 --recursive", 0).await.0;
+    assert!(printed.contains("invitations revoked: 1"), "{printed}");
     let refusal =
         usher.refusal("members move tom@example.com --organisation Hillside --to Oakwood").await;
     assert!(refusal.contains("usher invitations create"));
@@ -274,9 +275,8 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
 
     let remove = format!("members remove {MARY} --organisation NT-1 --recursive");
     usher.id("organisations archive Oakwood").await;
-    assert!(usher.run(&remove, 1).await.0.contains("ORGANISATION_ARCHIVED"));
-    usher.id("organisations restore Oakwood").await;
     usher.run(&remove, 0).await;
+    usher.id("organisations restore Oakwood").await;
     assert_eq!(usher.count("members list --query mary@").await, 0);
 
     assert!(usher.run("invitations list --organisation Hillside", 0).await.1.contains("take-over"));

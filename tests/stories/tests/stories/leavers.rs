@@ -90,7 +90,7 @@ async fn a_leaver_leaves_the_whole_trust_and_their_links_are_taken_over() {
 
     let page = scene.open(&scene.page_of_mary()).await;
     let other = format!("{}\">Oakwood</a>", scene.mary);
-    says(&page, &[&other, "here and in: Nursery, Oakwood.", "2 invitations from this person"]);
+    says(&page, &[&other, "is invited to: Nursery, Oakwood.", "2 invitations from this person"]);
     let page = scene.press(&page, REMOVE_ALL, ("action", "remove")).await;
     says(&page, &["(Hillside)", "(Oakwood)", "2 invitations no longer work"]);
     assert!(page.contains("head@example.com"), "the list includes the schools: {page}");
@@ -105,6 +105,26 @@ async fn a_leaver_leaves_the_whole_trust_and_their_links_are_taken_over() {
     let page = scene.press(&page, "Undo</button>", ("action", "restore")).await;
     assert!(!page.contains("can no longer be undone"), "{page}");
     says(&scene.open(&scene.page_of_mary()).await, &[&other]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_invitee_and_the_member_of_a_closed_school_leave_the_whole_trust() {
+    let scene = Scene::set().await;
+    let Scene { owner, hill, nursery, mary, .. } = &scene;
+    let first = owner.invite(hill, "eve@example.com", "user").await;
+    let second = owner.invite(nursery, "eve@example.com", "admin").await;
+    let page = scene.open(&format!("/organisations/{hill}/invitations/{first}")).await;
+    let page = scene.press(&page, REMOVE_ALL, ("action", "remove")).await;
+    says(&page, &["2 pending invitations were revoked"]);
+    assert!(!page.contains("can be undone") && !page.contains("Undo</button>"), "{page}");
+    assert_eq!(owner.state_of(&second).await, "revoked");
+
+    let school = format!("/api/organisations/{hill}");
+    owner.patch(&school, &json!({ "archived": true })).await.expect(200);
+    let page = scene.open(&scene.page_of_mary()).await;
+    scene.press(&page, "Remove now", ("action", "remove")).await;
+    owner.patch(&school, &json!({ "archived": false })).await.expect(200);
+    owner.get(&format!("{school}/members/{mary}")).await.expect(404);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -26,8 +26,11 @@ use kernel::Permission;
 use service::Auth;
 
 use self::mails::{Mail, read_mails};
-use super::invitations::{
-    apply, done_in_words, explain, mail_in_words, state_in_words, valid_until, words::obstacle,
+use super::{
+    invitations::{
+        apply, done_in_words, explain, mail_in_words, state_in_words, valid_until, words::obstacle,
+    },
+    members::removal::InviteeRemoval,
 };
 use crate::{
     form_messages,
@@ -45,6 +48,7 @@ struct OneInvitation {
     /// What has just been done, as markup.
     notice: String,
     has_mailbox: bool,
+    removal: InviteeRemoval,
     /// Sent with the form, so that a second click sends no second email.
     request_id: String,
     errors: FormErrors,
@@ -67,10 +71,11 @@ impl OneInvitation {
             true => read_mails(gateway, person, &invitation).await,
             false => None,
         };
+        let removal = InviteeRemoval::read(gateway, person, &tabs, &invitation).await?;
         let notice = String::new();
         let has_mailbox = gateway.has_mailbox;
         let request_id = gateway.clock.new_id().to_string();
-        Ok(Self { tabs, invitation, mails, notice, has_mailbox, request_id, errors })
+        Ok(Self { tabs, invitation, mails, notice, has_mailbox, removal, request_id, errors })
     }
 
     fn is_pending(&self) -> bool {

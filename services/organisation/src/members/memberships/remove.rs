@@ -1,6 +1,7 @@
 use api::organisation::v1::{
     MembershipBelow, OrganisationName, RemoveMembershipRequest, RemoveMembershipResponse,
 };
+use kernel::AuditAction;
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::{departure::end, parse_own_or_other_key};
@@ -11,12 +12,12 @@ use crate::{
         rights::{Denied, Rights},
     },
     entity::{
-        ancestor,
+        access_request, ancestor, invitation,
         membership::{self, Column},
         onboarding, organisation, reach, removal,
     },
     error::Error,
-    foundation::{call::Call, change::Change, grants::MemberKey},
+    foundation::{call::Call, change::Change, facts, grants::MemberKey},
     shared_rules::consequences::{
         endings,
         settlement::{self, Offered},
@@ -33,8 +34,9 @@ const MAX_MEMBERSHIPS_BELOW: usize = 100;
 /// requests at the organisation and below it end, too. The account stays. For a day, a removal by
 /// another person can be undone.
 ///
-/// With `recursive`, the memberships below end too, except those whose own removal would be refused. Earlier
-/// moves there can then no longer be undone.
+/// With `recursive`, the removal is about the whole subtree, and the person need not be a member. The memberships below
+/// end too, except those whose own removal would be refused. Earlier moves there, and removals by others, can then
+/// no longer be undone.
 ///
 /// Needs `members.remove` at the organisation and every permission of the member's roles. Members can
 /// leave, except for the last owner of a root. Only a group ends a membership in which it gives a role.
@@ -67,38 +69,59 @@ pub(crate) async fn remove(
 
     let ending = if recursive { below.as_slice() } else { &[] };
     let offered = lock(&change, subject, organisation, ending).await?;
+    let pending = match recursive {
+        true => Pending::read(&change, (subject, organisation)).await?,
+        false => Pending::default(),
+    };
     let was_no_member = !end(call, &change, &rights, subject, organisation, None).await?;
     let mut names = organisation::names(&change, &below).await?;
     let mut memberships_below = Vec::new();
     for place in below {
         let there = service.rights(call, &change, place).await?;
         let mut entry = MembershipBelow::default();
-        if is_leaving || there.allow(Permission::OrganisationsRead) {
+        let as_reader = there.clone().for_action(AuditAction::OrganisationsGet);
+        if is_leaving || as_reader.allow(Permission::OrganisationsRead) {
             entry.organisation_id = place.to_string();
             entry.organisation_display_name = names.remove(&place).unwrap_or_default();
         }
         if recursive {
             match end(call, &change, &there, subject, place, None).await {
                 Ok(_) => entry.is_removed = true,
-                // Rights are inherited, so only archiving hides an organisation below.
-                Err(Error::Denied(Denied::Hidden)) => {
-                    entry.reason = reason(Denied::Archived.into())?
-                }
                 Err(error) => entry.reason = reason(error)?,
             }
         }
         memberships_below.push(entry);
     }
-    if recursive {
-        removal::delete_moves(&change, subject, organisation).await?;
-    }
+    let key = (subject, organisation);
+    let is_removed = if !was_no_member || memberships_below.iter().any(|below| below.is_removed) {
+        true
+    } else if is_leaving || recursive && !memberships_below.is_empty() {
+        // If every membership was refused, nothing else changes either.
+        false
+    } else if recursive {
+        if !pending.invitations.is_empty() {
+            rights.require(Permission::InvitationsRevoke)?;
+        }
+        pending.requests > 0 || is_known(&change, key).await?
+    } else {
+        ends_awaited(call, &change, &rights, key, &offered).await?
+    };
     // An invitation or a join link of another organisation below would bring the leaver back.
-    if was_no_member
-        && (memberships_below.iter().any(|it| it.is_removed)
-            || !is_leaving
-                && ends_awaited(call, &change, &rights, (subject, organisation), &offered).await?)
-    {
-        endings::exclude(&change, (subject, organisation)).await?;
+    if was_no_member && is_removed {
+        endings::exclude(&change, key).await?;
+    }
+    if recursive && is_removed {
+        removal::delete_moves(&change, subject, organisation).await?;
+        // The caller's own removals stay undoable, because this call may repeat or continue them.
+        let by_others = removal::Entity::delete_many()
+            .filter(removal::Column::SubjectId.eq(subject))
+            .filter(removal::Column::RemovedBy.ne(call.subject))
+            .filter(ancestor::is_within(removal::Column::OrganisationId, organisation));
+        by_others.exec(change.connection()).await?;
+    }
+    let ended = if is_removed { pending } else { Pending::default() };
+    for offer in ended.invitations.iter().filter(|_| !is_leaving) {
+        onboarding::note_revocation(&change, offer, call.subject).await?;
     }
     let other_organisations = match call.acts_only_in.is_some() {
         true => Vec::new(),
@@ -109,8 +132,54 @@ pub(crate) async fn remove(
         has_more,
         other_organisations,
         was_no_member,
+        revoked_invitation_count: i32::try_from(ended.invitations.len()).unwrap_or(i32::MAX),
+        withdrawn_request_count: i32::try_from(ended.requests).unwrap_or(i32::MAX),
     };
     change.commit(answer).await
+}
+
+/// A person's pending invitations, and the number of their pending access requests, in a subtree.
+#[derive(Default)]
+struct Pending {
+    invitations: Vec<invitation::Model>,
+    requests: u64,
+}
+
+impl Pending {
+    async fn read(change: &Change<'_>, key @ (subject, top): MemberKey) -> Result<Self, DbErr> {
+        let invitations =
+            invitations_below(key).filter(invitation::Column::State.eq(invitation::State::Pending));
+        let requests = access_request::Entity::find()
+            .filter(access_request::Column::RequesterId.eq(subject))
+            .filter(access_request::Column::State.eq(access_request::State::Pending))
+            .filter(ancestor::is_within(access_request::Column::OrganisationId, top));
+        Ok(Self {
+            invitations: invitations.all(change.connection()).await?,
+            requests: requests.count(change.connection()).await?,
+        })
+    }
+}
+
+/// Returns true if a person was a member in a subtree, or has an invitation there in any state.
+///
+/// An exclusion is stored for nobody else, so that a tenant cannot mark strangers.
+async fn is_known(change: &Change<'_>, key @ (subject, top): MemberKey) -> Result<bool, DbErr> {
+    if invitations_below(key).exists(change.connection()).await? {
+        return Ok(true);
+    }
+    let ended = facts::ended_memberships(change, &[subject]).await?;
+    let places = ended.into_iter().map(|(_, place)| place);
+    organisation::Entity::find()
+        .filter(organisation::Column::Id.is_in(places))
+        .filter(ancestor::is_within(organisation::Column::Id, top))
+        .exists(change.connection())
+        .await
+}
+
+fn invitations_below((subject, top): MemberKey) -> Select<invitation::Entity> {
+    invitation::Entity::find()
+        .filter(invitation::Column::InviteeId.eq(subject))
+        .filter(ancestor::is_within(invitation::Column::OrganisationId, top))
 }
 
 /// Returns true if something waits for a person who is no member, and the caller may end it.

@@ -36,7 +36,7 @@ pub(super) async fn remove(
         Output::Table => table(&member.organisation, &removal).print(out)?,
     }
     warn_of_invitations(session, organisation_id.clone(), user_id.clone()).await;
-    // Only the end of a membership revokes the person's invitations.
+    // The invitation of a person who is no member can stay, for example if the caller may not revoke it.
     if removal.was_no_member {
         let commands =
             revoke_commands(session, member, organisation_id, &user_id, recursive).await?;
@@ -84,6 +84,14 @@ pub(super) async fn revoke_commands(
 fn table(organisation: &str, removal: &RemoveMembershipResponse) -> Table<3> {
     let mut table = Table::new(["ORGANISATION", "RESULT", "REASON"]);
     table.row([organisation, if removal.was_no_member { "not a member" } else { "removed" }, ""]);
+    for (count, words) in [
+        (removal.revoked_invitation_count, "invitations revoked"),
+        (removal.withdrawn_request_count, "requests withdrawn"),
+    ] {
+        if count > 0 {
+            table.row([organisation, &format!("{words}: {count}"), ""]);
+        }
+    }
     for it in &removal.memberships_below {
         let result = if it.is_removed { "removed" } else { "still a member" };
         table.row([&it.organisation_display_name, result, &it.reason]);

@@ -79,7 +79,10 @@ impl Member {
     }
 
     pub(super) fn may_remove_from_all(&self) -> bool {
-        !self.departure.others.is_empty() && !self.is_oneself && !self.allowed.is_last_owner
+        (self.allowed.may_remove || !self.departure.others.is_empty())
+            && !self.departure.top.id.is_empty()
+            && !self.is_oneself
+            && !self.allowed.is_last_owner
     }
 
     pub(super) fn may_leave(&self) -> bool {

@@ -11,7 +11,8 @@ use service::Auth;
 use tonic::Status;
 
 use crate::{
-    organisation::created_credentials::CreatedCredentials, person::Profile, rights::highest_with,
+    organisation::{created_credentials::CreatedCredentials, members::removal::find_top},
+    person::Profile,
     tabs::Tabs,
 };
 
@@ -19,7 +20,7 @@ use crate::{
 pub(super) struct Departure {
     /// The pending invitations that the member has sent, here and below.
     pub sent: i32,
-    /// The highest organisation from which the reader can remove people.
+    /// The organisation for *Remove from all*. Empty if that is not offered.
     pub top: OrganisationName,
     /// The other organisations in `top` to which the person belongs or is invited, as a list of names.
     pub others: String,
@@ -44,10 +45,9 @@ impl Departure {
         if tabs.may(Permission::InvitationsRead) {
             departure.sent = count_sent(gateway, person, &here.id, &profile.id).await;
         }
-        if profile.memberships.len() + profile.invitations.len() < 2 || tabs.is_platform {
-            return Ok(departure);
-        }
-        departure.top = highest_with(gateway, person, Permission::MembersRemove, here).await?;
+        // The profile shows neither closed organisations nor join links, so the offer does not depend on it.
+        let Some(top) = find_top(gateway, person, tabs).await? else { return Ok(departure) };
+        departure.top = top;
         // The profile can have other tenants too. A search by address also finds invitations.
         let request = ListMembershipsRequest {
             organisation_id: departure.top.id.clone(),

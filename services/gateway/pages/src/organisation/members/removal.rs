@@ -4,11 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api::{
     Reason,
-    organisation::v1::{MembershipBelow, OrganisationName, RemoveMembershipResponse},
+    organisation::v1::{Invitation, MembershipBelow, OrganisationName, RemoveMembershipResponse},
 };
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
-use gateway_web::{Form, http::clients::Gateway, page, translate, translate_count, translate_with};
+use gateway_web::{
+    Form, http::clients::Gateway, language::counted, page, request_context::user, translate,
+    translate_count, translate_with,
+};
 use kernel::{Permission, isolate};
 use service::Auth;
 use tonic::Status;
@@ -18,7 +21,7 @@ use crate::{
     lists::List,
     organisation::{created_credentials::CreatedCredentials, orphans::Orphans},
     rights::highest_with,
-    tabs::Tabs,
+    tabs::{Tabs, name_or_address},
 };
 
 #[derive(Template)]
@@ -84,9 +87,53 @@ impl Leavers {
     }
 }
 
+/// The offer to remove an invitee from all organisations. They may be a member nowhere, and so have no page.
+#[derive(Default, Template)]
+#[template(path = "organisation/member/remove_invitee.html")]
+pub(crate) struct InviteeRemoval {
+    /// `None` if there is nothing to offer.
+    top: Option<OrganisationName>,
+    user_id: String,
+    name: String,
+    request_id: String,
+}
+
+impl InviteeRemoval {
+    pub async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        tabs: &Tabs,
+        invitation: &Invitation,
+    ) -> Result<Self, Status> {
+        let is_oneself = user().is_some_and(|user| user.id == invitation.invitee_id);
+        if is_oneself || !invitation.may_revoke || !tabs.may(Permission::MembersRemove) {
+            return Ok(Self::default());
+        }
+        Ok(Self {
+            top: find_top(gateway, person, tabs).await?,
+            user_id: invitation.invitee_id.clone(),
+            name: name_or_address(&invitation.display_name, &invitation.email).to_owned(),
+            request_id: gateway.clock.new_id().to_string(),
+        })
+    }
+}
+
+/// Returns the organisation for *Remove from all*: the highest from which the reader can remove people.
+///
+/// `None` if that covers only this organisation.
+pub(crate) async fn find_top(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+) -> Result<Option<OrganisationName>, Status> {
+    let top = highest_with(gateway, person, Permission::MembersRemove, &tabs.organisation).await?;
+    Ok((top.id != tabs.organisation.id || tabs.has_below()).then_some(top))
+}
+
 /// Returns the answers about removals, each followed by one for every membership below that was removed or refused.
 ///
-/// The key of such an answer names its organisation, so *Undo* restores each membership with a call of its own.
+/// The key of such an answer names its organisation, so *Undo* restores each membership with a call of its own. If
+/// nothing follows its space, there is no membership to restore.
 pub(crate) fn results(
     organisation: &str,
     removals: Vec<(Answer, RemoveMembershipResponse)>,
@@ -115,20 +162,38 @@ pub(crate) fn results(
         let mut places: Vec<_> = untouched.into_iter().map(place).chain(more).collect();
         if !places.is_empty() {
             done.members_below.push(answer.key.clone());
+        } else if response.was_no_member {
+            answer.key = format!("{user} ");
         }
         let mut others = response.other_organisations;
         others.retain(|it| !removed.contains(&format!("{user} {}", it.id)));
-        if !others.is_empty() {
+        if !others.is_empty() && !response.was_no_member {
             done.members_elsewhere.push(answer.key.clone());
         }
         places.extend(others.iter().map(|it| isolate(&it.display_name).to_string()));
+        let counts = [
+            ("removal-revoked", response.revoked_invitation_count),
+            ("removal-withdrawn", response.withdrawn_request_count),
+        ];
+        let ended =
+            counts.into_iter().filter(|(_, count)| *count > 0).map(|(message, count)| Answer {
+                key: format!("{user} "),
+                name: answer.name.clone(),
+                is_done: true,
+                words: counted(message, &count),
+            });
+        let details = Vec::from_iter(tried.into_iter().chain(ended));
         if !places.is_empty() {
-            answer.words = translate_with("removal-stays", "places", &places.join(", "));
+            let message =
+                if response.was_no_member { "removal-only-elsewhere" } else { "removal-stays" };
+            answer.words = translate_with(message, "places", &places.join(", "));
+        } else if response.was_no_member {
+            answer.words = translate("removal-no-member");
         }
-        if !response.was_no_member || tried.is_empty() || !places.is_empty() {
+        if !response.was_no_member || details.is_empty() || !places.is_empty() {
             done.answers.push(answer);
         }
-        done.answers.extend(tried);
+        done.answers.extend(details);
     }
     done
 }
@@ -150,7 +215,6 @@ fn outcome(below: &MembershipBelow) -> String {
         Reason::GrantCeilingExceeded => "removal-above-ceiling",
         Reason::LastOwner => "removal-last-owner",
         Reason::RoleFromGroup => "removal-from-group",
-        Reason::OrganisationArchived => "removal-archived",
         _ => "removal-refused",
     })
 }

@@ -57,7 +57,9 @@ pub(super) async fn note_obstacles(
     if !done.is_removal {
         return UndoObstacles::new();
     }
-    let found = latest_obstacles(gateway, person, tabs).await;
+    let mut found = latest_obstacles(gateway, person, tabs).await;
+    let without_place = done.answers.iter().filter(|answer| answer.key.ends_with(' '));
+    found.extend(without_place.map(|answer| (answer.key.clone(), Reason::NothingToUndo)));
     let promise = translate("answer-removed");
     for answer in done.answers.iter_mut().filter(|it| it.words == promise) {
         answer.words = translate(match found.get(&answer.key) {

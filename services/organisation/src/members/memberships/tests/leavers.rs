@@ -2,11 +2,16 @@
 
 use api::organisation::v1::*;
 use kernel::Uuid;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use testkit::TestInfra;
 use tonic::Status;
 
 use super::{restoring::restore, *};
-use crate::testing::{TestService, reason};
+use crate::{
+    entity::fact,
+    invitations::tests as invitations,
+    testing::{TestService, reason},
+};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -17,6 +22,9 @@ testkit::on_both_databases!(
     a_removal_names_the_other_organisations_that_the_caller_sees,
     #[long_on_postgres]
     a_leavers_memberships_are_named_only_to_those_who_may_see_them,
+    a_former_member_and_an_invitee_lose_all_that_waits_below,
+    #[long_on_postgres]
+    only_people_who_are_known_in_the_subtree_are_excluded,
     #[long_on_sqlite]
     a_leavers_list_says_that_there_are_more_memberships,
 );
@@ -73,7 +81,15 @@ async fn a_leaver_leaves_below_too_except_above_the_ceiling(test_infra: TestInfr
     }
     assert_eq!(fixture.history("members.remove", &ada.id.to_string()).await, 3);
 
-    assert_eq!(outcomes(leave(&owner, &root, &ada, true).await), ["Office:removed"]);
+    // A refusal of every membership changes nothing.
+    let offer = fixture.invite(&owner, &school, &ada.email).await;
+    assert_eq!(outcomes(leave(&admin, &root, &ada, true).await), ["Office:GRANT_CEILING_EXCEEDED"]);
+    assert_eq!(invitations::get(&owner, &offer).await.state(), InvitationState::Pending);
+    assert_eq!(restore(&admin, &class, &ada).await.unwrap().roles, ["admin"]);
+
+    let removed = outcomes(leave(&owner, &root, &ada, true).await);
+    assert_eq!(removed, ["Class:removed", "Office:removed"]);
+    assert_eq!(reason(restore(&admin, &school, &ada).await), "NOTHING_TO_UNDO");
     assert_eq!(restore(&admin, &class, &ada).await.unwrap().roles, ["admin"]);
     assert_eq!(reason(restore(&admin, &office, &ada).await), "GRANT_CEILING_EXCEEDED");
 
@@ -130,15 +146,78 @@ async fn a_leavers_memberships_are_named_only_to_those_who_may_see_them(test_inf
     let remover = fixture.member("remover@example.com", &root, &["remover", "user"]).await;
     let closed = fixture.organisation(&owner, "Closed", &root).await;
     let ada = fixture.member("ada@example.com", &closed, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &closed, &["user"]).await;
     let archive = ArchiveOrganisationRequest { id: closed, ..Default::default() };
     owner.organisations().archive_organisation(archive).await.unwrap();
 
     assert_eq!(outcomes(leave(&remover, &root, &ada, false).await), [""; 0]);
-    assert_eq!(outcomes(leave(&remover, &root, &ada, true).await), [":ORGANISATION_ARCHIVED"]);
-    assert_eq!(outcomes(leave(&owner, &root, &ada, true).await), ["Closed:ORGANISATION_ARCHIVED"]);
+    assert_eq!(outcomes(leave(&remover, &root, &ada, true).await), [":removed"]);
+    assert_eq!(outcomes(leave(&owner, &root, &bob, true).await), ["Closed:removed"]);
     let application = fixture.application_for(&owner, &root);
     assert_eq!(outcomes(leave(&application, &root, &ada, false).await), [""; 0]);
     assert_eq!(reason(leave(&application, &root, &ada, true).await), "PERMISSION_MISSING");
+}
+
+async fn a_former_member_and_an_invitee_lose_all_that_waits_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = &fixture.root("Northfield").await;
+    let (rival, other_root) = &fixture.root("Rival").await;
+    let hill = &fixture.organisation(owner, "Hillside", root).await;
+    let oak = &fixture.organisation(owner, "Oakwood", root).await;
+    let role = CreateRoleRequest {
+        organisation_id: root.clone(),
+        key: "remover".to_owned(),
+        permissions: keys(&["organisations.read", "members.remove"]),
+        ..Default::default()
+    };
+    owner.roles().create_role(role).await.unwrap();
+    let remover = &fixture.member("remover@example.com", root, &["remover"]).await;
+    let mary = &fixture.member("mary@example.com", hill, &["user"]).await;
+    let eve = &fixture.person("eve@example.com");
+
+    for person in [mary, eve] {
+        let offer = invitations::invite(owner, oak, &person.email, &["admin"]).await.unwrap();
+        let elsewhere = fixture.invite(rival, other_root, &person.email).await;
+        remove(owner, hill, person).await.unwrap();
+        assert_eq!(reason(leave(remover, root, person, true).await), "PERMISSION_MISSING");
+        assert_eq!(invitations::get(owner, &offer.id).await.state(), InvitationState::Pending);
+
+        for revoked in [1, 0] {
+            let answer = leave(owner, root, person, true).await.unwrap();
+            assert_eq!((answer.was_no_member, answer.revoked_invitation_count), (true, revoked));
+        }
+        assert_eq!(invitations::get(owner, &offer.id).await.state(), InvitationState::Revoked);
+        invitations::accept(person, &elsewhere).await.unwrap();
+    }
+}
+
+async fn only_people_who_are_known_in_the_subtree_are_excluded(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = &fixture.root("Northfield").await;
+    let (rival, other_root) = &fixture.root("Rival").await;
+    let hill = &fixture.organisation(owner, "Hillside", root).await;
+    let former = &fixture.member("former@example.com", hill, &["user"]).await;
+    remove(owner, hill, former).await.unwrap();
+    let invitee = &fixture.person("invitee@example.com");
+    fixture.invite(owner, hill, &invitee.email).await;
+    let stranger = &fixture.member("stranger@example.com", other_root, &["user"]).await;
+    remove(rival, other_root, stranger).await.unwrap();
+    fixture.invite(rival, other_root, &stranger.email).await;
+
+    for (person, exclusions) in [(former, 1), (invitee, 1), (stranger, 0)] {
+        let answer = leave(owner, root, person, true).await.unwrap();
+        let stored = fact::Entity::find()
+            .filter(fact::Column::SubjectId.eq(person.id))
+            .filter(fact::Column::OrganisationId.eq(root.parse::<Uuid>().unwrap()))
+            .filter(fact::Column::Kind.eq("member_excluded"));
+        assert_eq!(stored.count(fixture.service.database.read()).await.unwrap(), exclusions);
+        if exclusions == 0 {
+            assert_eq!(
+                answer,
+                RemoveMembershipResponse { was_no_member: true, ..Default::default() }
+            );
+        }
+    }
 }
 
 async fn a_leavers_list_says_that_there_are_more_memberships(test_infra: TestInfra) {
