@@ -175,14 +175,7 @@ async fn find_lost(
     let answer = applications.find_lost_access(request).await;
     let answer = answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner();
     let mut lost = Vec::from_iter(answer.ids.iter().filter_map(|id| parse_id(id).ok()));
-    // Access to an API counts only while the application still takes it from there.
-    let from_api = || page.iter().filter_map(|row| Some((row, row.access_api_id?)));
-    for application in BTreeSet::from_iter(from_api().map(|(row, _)| row.application_id)) {
-        let apis = client::find_access_apis(identity, application).await?;
-        let ended = from_api()
-            .filter(|(row, api)| row.application_id == application && !apis.contains(api));
-        lost.extend(ended.map(|(row, _)| row.id));
-    }
+    lost.extend(client::find_turned_off(identity, page).await?);
     Ok(lost)
 }
 

@@ -42,6 +42,9 @@ impl Organisations {
                 attribute_keys,
                 apis,
                 access_from_api,
+                organisation_id,
+                device_grant,
+                for_organisations_below,
                 ..
             } = client.application.clone();
             client.application = Application {
@@ -55,6 +58,9 @@ impl Organisations {
                 attribute_keys,
                 apis,
                 access_from_api,
+                organisation_id,
+                device_grant,
+                for_organisations_below,
                 ..Default::default()
             };
         }

@@ -14,7 +14,7 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use db::DbErr;
-use kernel::{DEVICE_ANSWER_PATH, Duration, Sealed, Time, is_on_device, parse_id};
+use kernel::{Duration, Sealed, Time, is_on_device, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
 
@@ -93,8 +93,7 @@ pub(crate) async fn authorise(
         .ok_or(Error::ApplicationNotFound)?;
     let application = &client.application;
     let is_registered = if is_device_grant {
-        application.device_grant
-            && request.redirect_uri == format!("{}{DEVICE_ANSWER_PATH}", identity.public_url)
+        application.device_grant && client::is_device_url(identity, &request.redirect_uri)
     } else {
         exact_redirect_urls::is_registered(
             &application.redirect_urls,

@@ -89,7 +89,7 @@ async fn manages(
         let sealed = Sealed { id: sign_in.id, generation: sign_in.generation };
         let person = Grant::find(identity, Some(sealed)).await?.and_then(|grant| grant.user);
         let Some((person, chosen)) = person.zip(sign_in.organisation_id) else { continue };
-        if !client::find_of(identity, GrantTerms::of(&sign_in)).await?.admits(&sign_in) {
+        if !client::find_of(identity, GrantTerms::of(&sign_in)).await?.admits(identity, &sign_in) {
             continue;
         }
         // The organisation service decides how far an application reaches.

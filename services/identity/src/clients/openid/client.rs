@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
@@ -139,13 +141,42 @@ pub(crate) async fn registers_directory_people(
     }))
 }
 
-/// Returns the listed APIs whose access is enough for a sign-in to an application.
-pub(crate) async fn find_access_apis(identity: &Identity, id: Uuid) -> Result<Vec<Uuid>, Error> {
-    let request =
-        GetClientRequest { client_id: id.to_string(), access_only: true, ..Default::default() };
-    let Some(client) = find(identity, request).await? else { return Ok(Vec::new()) };
-    let apis = Target::all(&client).into_iter().filter(|api| api.gives_access_to(&client));
-    Ok(apis.map(|api| api.id).collect())
+/// Returns true for the redirect URL that every sign-in by the device grant has.
+pub(super) fn is_device_url(identity: &Identity, url: &str) -> bool {
+    url.strip_suffix(kernel::DEVICE_ANSWER_PATH).is_some_and(|base| base == identity.public_url)
+}
+
+/// Returns those sign-ins that rest on a setting which their application no longer has.
+///
+/// This takes a remote call for each application with such sign-ins.
+pub(crate) async fn find_turned_off(
+    identity: &Identity,
+    sign_ins: &[client_session::Model],
+) -> Result<Vec<Uuid>, Error> {
+    let dependent = sign_ins
+        .iter()
+        .filter(|row| row.access_api_id.is_some() || is_device_url(identity, &row.redirect_url));
+    let mut ended = Vec::new();
+    for id in BTreeSet::from_iter(dependent.clone().map(|row| row.application_id)) {
+        let request =
+            GetClientRequest { client_id: id.to_string(), access_only: true, ..Default::default() };
+        // The tokens of an unknown application are refused anyway, and on a foreign database all would be unknown.
+        let Some(client) = find(identity, request).await? else { continue };
+        for row in dependent.clone().filter(|row| row.application_id == id) {
+            let mut is_allowed = client.has_settings_for(identity, row);
+            // A sign-in for all organisations stays if the person has access at the only one that is left.
+            if let Some(api) = row.access_api_id.and_then(|api| Target::listed(&client, api))
+                && is_allowed
+                && row.organisation_id.is_none()
+                && client.only_organisation().is_some()
+            {
+                let api = find(identity, api.terms(&client, row).request()).await?;
+                is_allowed = api.is_some_and(|api| api.has_access(row));
+            }
+            ended.extend((!is_allowed).then_some(row.id));
+        }
+    }
+    Ok(ended)
 }
 
 /// Returns the application that has this secret. An unknown application and a wrong secret get the same error.

@@ -28,7 +28,7 @@ pub(crate) async fn exchange_access_token(
     let organisation =
         session.organisation_id.filter(|_| session.has_scope(API) || session.has_scope(MANAGE));
     let organisation = organisation.ok_or(Error::ScopeMissing(API))?;
-    if !client.is_some_and(|it| it.admits(&session)) {
+    if !client.is_some_and(|it| it.admits(identity, &session)) {
         return Err(Error::TokenInvalid);
     }
     let access_token = access_token::write_for_services(identity, &session, organisation, user)?;

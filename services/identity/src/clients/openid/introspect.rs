@@ -109,7 +109,9 @@ async fn answer(
     let session = grant.session;
     let terms = GrantTerms::of(&session);
     let holder = match other.unwrap_or(Ok(client)) {
-        Ok(holder) => named.admit(identity, holder, terms, |it| it.admits(&session)).await?,
+        Ok(holder) => {
+            named.admit(identity, holder, terms, |it| it.admits(identity, &session)).await?
+        }
         Err(Error::TokenInvalid) => None,
         Err(error) => return Err(error),
     };

@@ -124,7 +124,7 @@ async fn redeem(
     let Some(user) = user else {
         return end_grant(identity, id, why_ended(&sign_in, identity.clock.now())).await;
     };
-    if !client.admits(&sign_in) {
+    if !client.admits(identity, &sign_in) {
         return end_grant(identity, id, GrantRefusal::AccessLost).await;
     }
     if client.policy.requires_sso

@@ -100,10 +100,18 @@ impl Target {
         session: &client_session::Model,
         named: NamedOrganisation,
     ) -> Result<Option<Client>, Error> {
-        let terms = GrantTerms { application: self.id, ..GrantTerms::of(session) };
+        let terms = self.terms(holder, session);
         let api = self.read(identity, holder, named.narrow(terms).request()).await?;
         let Some(api) = api else { return Ok(None) };
         named.admit(identity, api, terms, |it| self.find_obstacle(it, session).is_none()).await
+    }
+
+    /// Returns the terms of a sign-in at the API. Access from it counts only where the sign-in's client can be used.
+    pub(super) fn terms(self, holder: &Client, session: &client_session::Model) -> GrantTerms {
+        let takes_access = session.access_api_id.is_some() && holder.id == session.application_id;
+        let only = holder.only_organisation().filter(|_| takes_access);
+        let organisation = session.organisation_id.or(only);
+        GrantTerms { application: self.id, organisation, ..GrantTerms::of(session) }
     }
 
     /// Gives the API the person's access to `holder`, if the entry says so.

@@ -4,7 +4,7 @@ use api::{
     identity::v1::{AccessNeeded, authorise_response::Next},
     organisation::v1::{ClientAccess, GetClientRequest, SignInPolicy},
 };
-use kernel::Strength;
+use kernel::{Strength, Uuid, parse_id};
 
 use super::{
     claims_by_scope,
@@ -53,19 +53,44 @@ impl Client {
     /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
     ///
     /// `access` must be that of the sign-in, as [`find_of`] returns it.
-    pub(super) fn admits(&self, session: &client_session::Model) -> bool {
+    pub(super) fn admits(&self, identity: &Identity, session: &client_session::Model) -> bool {
         let allowed = &self.application.scopes;
         let needs_list = session.api_id.is_some() || client_scope::has_permissions(&session.scope);
-        let has_access = match session.access_api_id {
-            // Each of its access tokens is for that API, which checks access and strength itself.
-            Some(id) => Target::listed(self, id).is_some_and(|api| api.gives_access_to(self)),
-            None => self.has_access(session) && self.accepts_strength_of(session),
-        };
+        // With access from an API, each access token is for that API, which checks access and strength itself.
+        let has_access = session.access_api_id.is_some()
+            || self.has_access(session) && self.accepts_strength_of(session);
         has_access
+            && self.has_settings_for(identity, session)
             && (!needs_list || self.lists_apis())
             && client_scope::are_allowed(&session.scope, allowed)
             && claims_by_scope::are_allowed(&session.claims, allowed)
             && claims_by_scope::are_allowed(&session.id_token_claims, allowed)
+    }
+
+    /// Returns true if the settings that have let a sign-in begin are still on: the device grant, and access from an API.
+    pub(super) fn has_settings_for(
+        &self,
+        identity: &Identity,
+        session: &client_session::Model,
+    ) -> bool {
+        // Serves 0.6: with `access_only`, its organisation service leaves out both of these settings.
+        let has_device_grant =
+            self.application.device_grant || self.application.for_organisations_below.is_none();
+        let takes_access_from = |id| {
+            Target::listed(self, id).is_some_and(|api| api.gives_access_to(self))
+                && self
+                    .only_organisation()
+                    .zip(session.organisation_id)
+                    .is_none_or(|(only, chosen)| only == chosen)
+        };
+        (has_device_grant || !client::is_device_url(identity, &session.redirect_url))
+            && session.access_api_id.is_none_or(takes_access_from)
+    }
+
+    /// Returns the application's own organisation, if those below cannot use the application.
+    pub(super) fn only_organisation(&self) -> Option<Uuid> {
+        let is_closed = self.application.for_organisations_below == Some(false);
+        is_closed.then(|| parse_id(&self.application.organisation_id).unwrap_or(Uuid::max()))
     }
 
     /// Returns true if the person of a sign-in has access, or needs none.

@@ -138,9 +138,11 @@ impl Parameters {
         // A person who is admitted through their access to one API gets tokens only for that API. So remove the scopes
         // for Usher's own API.
         let scope = if access_api.is_some() { without_api(&scope) } else { scope };
+        // The API may serve organisations that cannot use the application. Their access must not count.
+        let names_organisation = !organisation_id.is_empty()
+            || access_api.is_some() && client.only_organisation().is_some();
         // A token for Usher's API is always limited to one organisation.
-        let is_for_one =
-            application.organisation_needed || !organisation_id.is_empty() || uses_api(&scope);
+        let is_for_one = application.organisation_needed || names_organisation || uses_api(&scope);
         Ok(Self {
             redirect_url: redirect_uri,
             scope,
@@ -152,7 +154,7 @@ impl Parameters {
             subject: claims.subject().map(str::to_owned),
             nonce,
             code_challenge,
-            names_organisation: !organisation_id.is_empty(),
+            names_organisation,
             organisation_search: organisation_search.trim().to_owned(),
             asks_for_consent: asks("consent"),
             confirmed,

@@ -25,7 +25,7 @@ use crate::{
 const PREFIX: &str = "client_";
 
 /// The columns that decide about access. Requests with `access_only` read no others.
-const ACCESS_COLUMNS: [Column; 14] = [
+const ACCESS_COLUMNS: [Column; 16] = [
     Column::Id,
     Column::OrganisationId,
     Column::ChosenClientId,
@@ -33,6 +33,8 @@ const ACCESS_COLUMNS: [Column; 14] = [
     Column::AttributeKeys,
     Column::Apis,
     Column::HasAccessFromApi,
+    Column::HasDeviceGrant,
+    Column::ForOrganisationsBelow,
     Column::IsPublic,
     Column::IsOpen,
     Column::IsOrganisationNeeded,
@@ -84,6 +86,7 @@ pub(super) async fn read(
 pub(crate) fn trim(application: Application) -> Application {
     Application {
         id: application.id,
+        organisation_id: application.organisation_id,
         client_id: application.client_id,
         public: application.public,
         open: application.open,
@@ -93,6 +96,8 @@ pub(crate) fn trim(application: Application) -> Application {
         attribute_keys: application.attribute_keys,
         apis: application.apis,
         access_from_api: application.access_from_api,
+        device_grant: application.device_grant,
+        for_organisations_below: application.for_organisations_below,
         ..Default::default()
     }
 }
@@ -169,6 +174,8 @@ fn access_only_client(row: &QueryResult) -> Result<Client, DbErr> {
         attribute_keys: row.try_get(PREFIX, "attribute_keys")?,
         apis: row.try_get(PREFIX, "apis")?,
         has_access_from_api: row.try_get(PREFIX, "has_access_from_api")?,
+        has_device_grant: row.try_get(PREFIX, "has_device_grant")?,
+        for_organisations_below: row.try_get(PREFIX, "for_organisations_below")?,
         is_public: row.try_get(PREFIX, "is_public")?,
         is_open: row.try_get(PREFIX, "is_open")?,
         is_organisation_needed: row.try_get(PREFIX, "is_organisation_needed")?,

@@ -93,6 +93,36 @@ async fn access_to_one_api_is_enough_and_reaches_no_other() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_assistant_that_is_closed_below_serves_only_its_own_organisation() {
+    let scene = Scene::set().await;
+    let bills = scene.register_for_ada(json!({})).await;
+    scene.grant(&bills, &scene.school, "editor").await;
+    let settings = json!({ "apis": [{ "application_id": bills.id }], "access_from_api": true });
+    let assistant = scene.register(settings).await;
+    let at = |organisation: &str| format!("{}&organisation={organisation}", naming(&bills));
+    let at_trust = scene.sign_in(&assistant, &at(&scene.trust)).await;
+    let at_school = scene.sign_in(&assistant, &at(&scene.school)).await;
+    let at_both = scene.sign_in(&assistant, &naming(&bills)).await;
+
+    scene.change(&assistant, json!({ "for_organisations_below": false })).await.expect(200);
+    assert_eq!(scene.introspect(&bills, &at_school.access).await["active"], false);
+    let is_revoked = async |token: &str| (scene.user_info(token).await.status == 401).then_some(());
+    eventually("the sign-in is revoked", async || is_revoked(&at_school.access).await).await;
+    assert_eq!(error_of(&scene.refresh(&assistant, &at_school).await), "invalid_grant");
+    let narrowed = claims_of(&Tokens::of(&scene.refresh(&assistant, &at_both).await).access);
+    assert_eq!(narrowed["organisations"].as_array().map(Vec::len), Some(1));
+    assert_eq!(scene.refresh(&assistant, &at_trust).await.status, 200);
+    assert_eq!(scene.confirm(&request(&assistant, &at(&scene.school))).await.code(), None);
+    let claims = claims_of(&scene.sign_in(&assistant, &naming(&bills)).await.access);
+    assert_eq!(claims["organisations"].as_array().map(Vec::len), Some(1));
+    assert_eq!(claims["organisations"][0]["id"], scene.trust);
+
+    // Her access at the school does not keep the sign-in for all organisations alive.
+    scene.withdraw(&bills, &scene.trust).await;
+    eventually("the sign-in is revoked", async || is_revoked(&at_both.access).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_spelling_of_a_permission_narrows_a_token() {
     let scene = Scene::set().await;
     let api = scene.register(json!({})).await;

@@ -163,6 +163,33 @@ async fn a_devices_codes_work_only_for_their_own_client() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn turning_the_device_grant_off_ends_its_sign_ins_and_no_others() {
+    let scene = Scene::set().await;
+    let tool = scene.register_for_ada(json!({ "device_grant": true })).await;
+    let approve = async || {
+        let started = scene.start_device(&tool, &OPENID).await;
+        scene.confirm(&started.path).await;
+        started.device_code
+    };
+    let refreshed = Tokens::of(&scene.poll(&tool, &approve().await).await);
+    let idle = Tokens::of(&scene.poll(&tool, &approve().await).await);
+    let approved = approve().await;
+    let in_browser = scene.sign_in(&tool, "scope=openid").await;
+
+    let path = format!("/api/applications/{}", tool.id);
+    scene.owner.patch(&path, &json!({ "device_grant": false })).await.expect(200);
+    assert_eq!(scene.introspect(&tool, &refreshed.access).await["active"], false);
+    assert_eq!(error_of(&scene.refresh(&tool, &refreshed).await), "invalid_grant");
+    let is_revoked = async || (scene.user_info(&idle.access).await.status == 401).then_some(());
+    eventually("the device's sign-in is revoked", is_revoked).await;
+    assert_eq!(scene.refresh(&tool, &in_browser).await.status, 200);
+
+    scene.owner.patch(&path, &json!({ "device_grant": true })).await.expect(200);
+    assert_eq!(error_of(&scene.refresh(&tool, &idle).await), "invalid_grant");
+    assert_eq!(error_of(&scene.poll(&tool, &approved).await), "invalid_grant");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_without_access_to_the_devices_api_learns_what_to_ask_for() {
     let scene = Scene::set().await;
     let api = scene.register(json!({})).await;

@@ -18,15 +18,20 @@ use crate::{
 
 /// Gives a client the person's access to an API, with its MFA policy, in place of its own. Returns the API's name.
 ///
-/// From now on, `request` asks about the API.
+/// From now on, `request` asks about the API. Access counts only at organisations that can use the client.
 pub(super) async fn take_access(
     identity: &Identity,
     client: &mut Client,
     request: &mut GetClientRequest,
     target: Target,
 ) -> Result<String, Error> {
-    let api =
+    let only = client.only_organisation().map(|id| id.to_string());
+    if let Some(only) = only.as_ref().filter(|_| request.organisation_id.is_empty()) {
+        request.organisation_id.clone_from(only);
+    }
+    let mut api =
         target.read(identity, client, request.clone()).await?.ok_or(Error::ApplicationNotFound)?;
+    api.access.retain(|access| only.as_ref().is_none_or(|only| access.organisation_id == *only));
     request.client_id = api.id.to_string();
     client.access = api.access;
     client.has_more_access = api.has_more_access;

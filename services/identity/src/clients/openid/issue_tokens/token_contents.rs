@@ -9,7 +9,6 @@ use crate::{
         client::Client,
         keys,
         listed_apis::{self, ApiAccess, NOT_LISTED, Target},
-        terms::GrantTerms,
     },
     domain::{
         client_scope::{self, OPENID, without_permissions},
@@ -81,7 +80,8 @@ async fn find_access(
     target: Target,
     wanted: &str,
 ) -> Result<ApiAccess, Error> {
-    let request = GetClientRequest { access_only: false, ..GrantTerms::of(session).request() };
+    let request =
+        GetClientRequest { access_only: false, ..target.terms(client, session).request() };
     let api = target.read(identity, client, request).await?;
     let api = api.ok_or(Error::TargetInvalid(NOT_LISTED))?;
     if let Some(why) = target.find_obstacle(&api, session) {

@@ -74,7 +74,7 @@ async fn find_sign_in(
     let grant = Grant::find(identity, Some(presented.sealed)).await?;
     let session = grant.filter(|it| it.user.is_some()).ok_or_else(inactive)?.session;
     let first = client::find(identity, GrantTerms::of(&session).request()).await?;
-    let first = first.filter(|it| it.admits(&session)).ok_or_else(inactive)?;
+    let first = first.filter(|it| it.admits(identity, &session)).ok_or_else(inactive)?;
     let has_list = presented.is_for_listed_api;
     let anywhere = NamedOrganisation::default();
     let last = listed_apis::follow(identity, first, &session, actors, has_list, anywhere).await?;
