@@ -58,6 +58,8 @@ mod outbound {
 
 // The rules that hold on every path that changes rights.
 mod shared_rules {
+    // Sets a member's roles in an application.
+    pub(crate) mod access;
     // Opens and settles access requests, and finds their approvers.
     pub(crate) mod approvals;
     // All that follows from a change of rights, and the order of locks.
@@ -199,7 +201,7 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 /// Builds the service.
 pub fn build(infra: &Infra) -> BoxFuture<'_, anyhow::Result<Module>> {
     Box::pin(async move {
-        let organisations = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+        let organisations = Organisations::new(infra, infra.tables(&TABLES).await?).await?;
         data_care::copies::full_sync::schedule_after_start(&organisations).await?;
         Ok(module(infra, organisations))
     })

@@ -37,7 +37,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("outbound", &["feed", "webhooks", "mail_queue"]),
         ("shared_rules", &[
             "attribute_upgrade_gate", "approvals", "consequences", "people", "offers", "exclusive_accounts",
-            "self_grant", "credential_approval",
+            "self_grant", "credential_approval", "access",
         ]),
         ("directory_groups", &["groups", "group_mappings"]),
         ("members", &["permissions", "roles", "memberships"]),

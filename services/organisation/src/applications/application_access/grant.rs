@@ -1,31 +1,26 @@
 use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAccessResponse};
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
 use super::{invited, requested_roles::find_roles};
 use crate::{
     Organisations,
     domain::{permission::Permission, role::RoleKey},
-    entity::{application, application_access, former_subject, organisation, person},
+    entity::{application, application_access, former_subject, person},
     error::Error,
     foundation::{
         call::Call,
         grants::{Holding, Member},
     },
     invitations::edit,
-    shared_rules::{
-        consequences::{self, Cause, settlement},
-        credential_approval,
-    },
+    shared_rules::{access, consequences::settlement},
 };
 
 /// Gives a member access to an application, or replaces their roles in it. Without roles they get the default
 /// role.
 ///
 /// Needs `applications.grant` at the organisation of the membership, which must be able to use the application.
-/// [`crate::foundation::grants::Grantor::require`] has the rules for the roles that are added. Roles that the member
-/// has can stay, whoever gave them. If the organisation requires approvals, a person must request further roles
-/// instead.
+/// [`access::set_roles`] has the rules for the roles.
 ///
 /// For a person who is only invited, it changes the invitation ([`edit::apply`]), unless that is for another
 /// application.
@@ -90,36 +85,15 @@ pub(crate) async fn grant(
     {
         let wanted = invited::offering(application, roles.keys());
         let changed = edit::apply(service, &change, call, &rights, offer, wanted).await?;
-        let access = Some(invited::to_access(changed, "", change.now));
+        let access = Some(invited::to_access(changed, change.now));
         return change.commit(GrantApplicationAccessResponse { access }).await;
     }
-    let grantor = call.grantor(&rights, subject);
-    let Some(member) = member else {
-        grantor.require(&Holding::default().with_access(&found, roles))?;
+    let Some(member) = &member else {
+        call.grantor(&rights, subject).require(&Holding::default().with_access(&found, roles))?;
         return Err(Error::MemberRequired);
     };
-    let after = member.holding().clone().with_access(&found, roles.clone());
-    let grant = grantor.change(&member, after, change.now)?;
-    let held = member.holding().access.get(&application);
-    // Nobody could approve anything in a suspended root, so a demotion to the default role needs no approval there.
-    let is_exempt = |role: Uuid| rights.suspended && role == found.application.default_role_id;
-    let is_held = |role: Uuid| held.is_some_and(|held| held.roles.contains(role));
-    let gains = roles.iter().any(|role| !is_held(role.id) && !is_exempt(role.id));
-    if gains
-        && !member.row().is_service_account
-        && organisation::invitation_policy(&change, organisation).await?.approval_required()
-    {
-        rights.require_not_suspended()?;
-        return Err(Error::ApprovalRequired);
-    }
-    if gains {
-        credential_approval::require_for(&change, &rights, member.row()).await?;
-    }
-    if !application::lock_against_removal(&change, application).await? {
-        return Err(Error::ApplicationNotFound);
-    }
-    let grant = grant.naming(Holding::default().with_access(&found, roles.clone()));
-    consequences::apply(&change, change.write(&grant).await?, Cause::Grant(offered)).await?;
+    access::set_roles(&change, call, &rights, member, &found, &roles, offered).await?;
+
     let since = held.and_then(|held| held.since).unwrap_or(change.now);
     let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);

@@ -4,6 +4,7 @@ mod accounts;
 mod adding;
 mod allowed;
 mod changing;
+mod closed;
 mod consent;
 mod diagnosing;
 mod extending;
@@ -23,6 +24,7 @@ mod staff;
 mod strangers;
 mod threats;
 mod time;
+mod with_access;
 
 use api::organisation::v1::*;
 use prost_types::{FieldMask, Timestamp};

@@ -1,7 +1,9 @@
 use std::collections::BTreeMap;
 
-use api::organisation::v1::{Membership, UpdateMembershipRequest, UpdateMembershipResponse};
-use kernel::{Fields, Malformed, Mask, Time, Uuid, parse_id};
+use api::organisation::v1::{
+    MemberApplication, Membership, UpdateMembershipRequest, UpdateMembershipResponse,
+};
+use kernel::{AuditAction, Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
 
 use super::{
@@ -12,19 +14,25 @@ use super::{
 };
 use crate::{
     Organisations,
-    domain::{permission::Permission, role::RoleKey, validity::Validity},
-    entity::{organisation, role},
+    domain::{permission::Permission, rights::Denied, role::RoleKey, validity::Validity},
+    entity::{application, organisation, role},
     error::Error,
     foundation::{
         call::Call,
+        change::Change,
         facts,
         grants::{Holding, Member, last_owner},
     },
     shared_rules::{
+        access,
         consequences::{self, Cause, settlement},
         credential_approval,
     },
 };
+
+/// The path of the mask that names [`AddedAccess`].
+const APPLICATIONS: &str = "applications";
+const ADDED_ROLES: &str = "membership.applications[0].roles";
 
 /// Changes the fields of a membership that the mask names: `roles`, `valid_from`, `expires_at`, `attributes`
 /// (AIP-134). A non-empty etag must be the current one (AIP-154).
@@ -38,6 +46,8 @@ use crate::{
 /// membership with the same rights needs no approval. The last owner of a root must stay owner without an
 /// end.
 ///
+/// With `applications`, the member also gets [`AddedAccess`]. If either part is refused, nothing changes.
+///
 /// Event: `organisation.membership.updated.v1`.
 pub(crate) async fn update(
     service: &Organisations,
@@ -46,12 +56,14 @@ pub(crate) async fn update(
 ) -> Result<UpdateMembershipResponse, Error> {
     let UpdateMembershipRequest { membership, update_mask, request_id: _ } = request;
     let mut fields = Fields::default();
+    let mut paths = update_mask.unwrap_or_default().paths;
     let mask = Mask::read(
         &mut fields,
-        update_mask.unwrap_or_default().paths,
-        &["roles", "valid_from", "expires_at", "attributes"],
+        paths.clone(),
+        &["roles", "valid_from", "expires_at", "attributes", APPLICATIONS],
     );
     let membership = membership.unwrap_or_default();
+    let added_access = AddedAccess::read(&mut fields, &mask, &membership.applications);
     let Requested {
         organisation,
         subject,
@@ -63,7 +75,8 @@ pub(crate) async fn update(
     } = read_request(&mut fields, membership, &mask, service.clock.now());
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
 
-    let change = service.begin(call).await?;
+    let granting = call.with_action(AuditAction::ApplicationsGrantAccess);
+    let mut change = service.begin(call).await?;
     let offered =
         settlement::lock_offered_below(&change, subject.unwrap_or_default(), organisation).await?;
     let rights = service.rights(call, &change, organisation).await?;
@@ -119,7 +132,16 @@ pub(crate) async fn update(
     if !last_owner::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
-    consequences::apply(&change, difference, Cause::Update(&mask, validity, offered)).await?;
+    // The added access has an audit record of its own.
+    paths.retain(|path| path != APPLICATIONS);
+    let mask = Mask::of(&Vec::from_iter(paths.iter().map(String::as_str)));
+    consequences::apply(&change, difference, Cause::Update(&mask, offered)).await?;
+    if let Some(added_access) = added_access {
+        change.act_for(&granting);
+        // Boxed, so that the future of every other update stays small.
+        Box::pin(added_access.write(&change, &granting, subject, organisation)).await?;
+        change.act_for(call);
+    }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }
@@ -189,5 +211,61 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         expires_at,
         attributes,
         etag,
+    }
+}
+
+/// Roles to add to those that a member has in an application.
+struct AddedAccess {
+    application: Uuid,
+    keys: Vec<RoleKey>,
+}
+
+impl AddedAccess {
+    /// Reads `membership.applications`. `None` if the mask does not name it, or if it is malformed.
+    fn read(fields: &mut Fields, mask: &Mask, entries: &[MemberApplication]) -> Option<Self> {
+        match entries {
+            _ if !mask.has(APPLICATIONS) => None,
+            [entry] if mask.has("roles") && !entry.roles.is_empty() => {
+                let application = fields.read("membership.applications[0].id", parse_id(&entry.id));
+                let keys = RoleKey::read_all(fields, ADDED_ROLES, &entry.roles);
+                Some(Self { application: application?, keys: keys? })
+            }
+            _ => {
+                let expected = Malformed("one application with roles, and `roles` in the mask");
+                fields.reject("membership.applications", expected);
+                None
+            }
+        }
+    }
+
+    /// Adds the roles, with the checks of `GrantApplicationAccess`. The call has the action of that RPC.
+    async fn write(
+        self,
+        change: &Change<'_>,
+        call: &Call,
+        subject: Uuid,
+        organisation: Uuid,
+    ) -> Result<(), Error> {
+        let rights = change.service.rights(call, change, organisation).await?;
+        rights.require(Permission::ApplicationsGrant)?;
+        // An application with the scope `api` can update a membership, but cannot grant access.
+        if !call.acts_below() {
+            return Err(Denied::Missing(Permission::ApplicationsGrant).into());
+        }
+        call.require_no_other_application(Some(self.application))?;
+        // The update holds both locks already, but has changed these rows.
+        let offered = settlement::lock_offered_below(change, subject, organisation).await?;
+        let member = Member::lock(change, subject, organisation).await?;
+        let member = member.ok_or(Error::MembershipNotFound)?;
+
+        let usable = application::find_usable(change, self.application, organisation).await?;
+        let usable = usable.ok_or(Error::ApplicationNotFound)?;
+        let among = role::of_application(self.application);
+        let added =
+            role::find(change, among, ADDED_ROLES, &self.keys).await?.map_err(Error::Invalid)?;
+        let held = member.holding().access.get(&self.application);
+        let kept = held.iter().flat_map(|held| held.roles.iter());
+        let roles = kept.chain(added.iter()).cloned().collect();
+        access::set_roles(change, call, &rights, &member, &usable, &roles, offered).await
     }
 }
