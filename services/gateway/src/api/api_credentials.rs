@@ -14,12 +14,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<ListApiCredentialsRequest>(),
         Operation::post("/api/organisations/{id}/api-credentials", 201)
             .named("createApiCredential", "Create an API credential, and show its secret once")
+            .idempotent()
             .body(Field::all::<CreateApiCredentialRequest>(&["organisation_id"]))
             .required(&["label", "application_id"])
             .answers::<CreateApiCredentialResponse>()
             .refuses(&[PermissionMissing, GrantCeilingExceeded, OrganisationNotFound])
             .refuses(&[ApplicationNotFound, ApiCredentialsDisabled, TooManyApiCredentials])
-            .refuses(&[OrganisationArchived, OrganisationSuspended])
+            .refuses(&[OrganisationArchived, OrganisationSuspended, ServiceAccountNotFound])
             .forward::<CreateApiCredentialRequest>(),
         Operation::post("/api/organisations/{id}/api-credentials/{credential_id}/secret", 200)
             .named(
@@ -37,7 +38,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::delete("/api/organisations/{id}/api-credentials/{credential_id}", 204)
             .named("deleteApiCredential", "Delete an API credential")
             .refuses(&[PermissionMissing, OrganisationNotFound, ServiceAccountNotFound])
-            .refuses(&[OrganisationArchived])
             .forward::<DeleteApiCredentialRequest>(),
     ]
 }

@@ -11,6 +11,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
         Operation::post("/api/organisations/{id}/join-links", 201)
             .named("createJoinLink", "Create a link with which people ask for an invitation")
+            .idempotent()
             .body(Field::all::<CreateJoinLinkRequest>(&["organisation_id"]))
             .answers::<JoinLink>()
             .with_location("/api/join-links/{id}")
@@ -36,7 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .idempotent()
             .body(Field::all::<RevokeJoinLinkRequest>(&["id"]))
             .answers::<JoinLink>()
-            .refuses(&[PermissionMissing, JoinLinkNotFound, OrganisationArchived])
+            .refuses(&[PermissionMissing, JoinLinkNotFound])
             .handle(revoke),
     ]
 }

@@ -87,8 +87,13 @@ impl ApiCredentialsCommand {
             Self::Create { label, application, roles, .. } => {
                 let application_id =
                     lookup::application(session, &application, &organisation_id).await?;
-                let request =
-                    CreateApiCredentialRequest { organisation_id, label, application_id, roles };
+                let request = CreateApiCredentialRequest {
+                    organisation_id,
+                    label,
+                    application_id,
+                    roles,
+                    request_id: String::new(),
+                };
                 let answer = client.create_api_credential(request).await;
                 let answer = answer.map_err(|it| to_error(&it))?.into_inner();
                 if output == Output::Json {

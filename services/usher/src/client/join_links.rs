@@ -107,6 +107,7 @@ async fn create(session: &mut Session, new: NewJoinLink) -> anyhow::Result<JoinL
         allowed_domains: new.domains,
         max_uses: new.max_uses.unwrap_or_default(),
         life: new.life,
+        request_id: String::new(),
     };
     let mut client = JoinLinkServiceClient::new(session.organisation().await?);
     let link = response(client.create_join_link(request).await)?.join_link.unwrap_or_default();

@@ -282,3 +282,20 @@ async fn one_form_makes_a_credential_and_removing_its_creator_points_to_it() {
     run(&format!("delete {id}")).await;
     assert!(customer.list().await.is_empty());
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_double_click_makes_one_credential_and_shows_its_secret_once() {
+    let customer = Customer::on(Platform::embedded(two_per_root(), None).await).await;
+    let browser = customer.platform.anonymous();
+    let cookie = browser.sign_in_at_the_page(ADA, PASSWORD).await;
+    let url = browser.url(&format!("/organisations/{}/settings/api-credentials", customer.root));
+    let role = format!("{} reader", customer.ledger);
+    let id = "4d0c6c24-7c3a-7d6e-9d5c-000000000001";
+    let form = [("request_id", id), ("label", "Export"), ("role", &role)];
+    for has_secret in [true, false] {
+        let answer = browser.submit_with_cookie(&url, &form, &cookie).await;
+        assert_eq!(answer.status, 201, "{}", answer.page);
+        assert_eq!(answer.page.contains("grant_type=client_credentials"), has_secret);
+    }
+    assert_eq!(customer.list().await.len(), 1);
+}

@@ -131,3 +131,22 @@ async fn a_program_manages_links_and_their_page_answers_all_addresses_alike() {
         assert_eq!(owner.get(&path).await.expect(200)["pending_count"], pending);
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_retry_gets_the_same_link_without_its_secret_url() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let school = owner.create_organisation("Oakwood", None).await;
+    let url = owner.url(&format!("/api/organisations/{school}/join-links"));
+    let http = testkit::http::builder().build().expect("a client");
+    let create = async || {
+        let request = http.post(&url).bearer_auth(owner.token());
+        let request = request.header("idempotency-key", "4d0c6c24-7c3a-7d6e-9d5c-000000000001");
+        let answer = request.json(&json!({ "allowed_domains": ["pupils.example"] })).send().await;
+        answer.expect("an answer").json::<serde_json::Value>().await.expect("a link")
+    };
+    let first = create().await;
+    let second = create().await;
+    assert!(first.to_string().contains("/join/"), "{first}");
+    assert!(second["id"] == first["id"] && !second.to_string().contains("/join/"), "{second}");
+}

@@ -72,6 +72,8 @@ struct OneDirectory {
     findings: Vec<DirectoryFinding>,
     notices: DirectoryNotices,
     conflicts: Conflicts,
+    /// Sent with the form, so that a second click creates no second directory.
+    request_id: String,
     errors: FormErrors,
 }
 
@@ -126,6 +128,7 @@ impl OneDirectory {
             findings: Vec::new(),
             notices,
             conflicts,
+            request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),
         })
     }
@@ -242,7 +245,10 @@ async fn save(
     typed.search_organisation_ids.extend(Some(added).filter(|it| !it.is_empty()));
     let mut directories = gateway.directories(person.clone());
     let saved = if id == NEW {
-        let request = CreateDirectoryDraftRequest { directory: Some(typed), ..Default::default() };
+        let request = CreateDirectoryDraftRequest {
+            directory: Some(typed),
+            request_id: form.text("request_id").to_owned(),
+        };
         directories.create_directory_draft(request).await?.into_inner().directory
     } else {
         let secrets = ["client_secret", "ldap_password"]

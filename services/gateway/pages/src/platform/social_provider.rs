@@ -43,6 +43,8 @@ struct OneProvider {
     /// The values in the form.
     shown: SocialProvider,
     findings: Vec<DirectoryFinding>,
+    /// Sent with the form, so that a second click gets the answer of the first.
+    request_id: String,
     errors: FormErrors,
 }
 
@@ -68,6 +70,7 @@ impl OneProvider {
             shown: typed.or_else(|| stored.clone()).unwrap_or_default(),
             stored,
             findings: Vec::new(),
+            request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),
         })
     }
@@ -182,8 +185,12 @@ async fn save(
     let social_provider = Some(SocialProvider { id: id.to_owned(), ..read(form) });
     let mut providers = gateway.social_providers(person.clone());
     let saved = if id == NEW {
-        let request =
-            CreateSocialProviderRequest { social_provider, as_draft: true, ..Default::default() };
+        let request = CreateSocialProviderRequest {
+            social_provider,
+            as_draft: true,
+            request_id: form.text("request_id").to_owned(),
+            ..Default::default()
+        };
         providers.create_social_provider(request).await?.into_inner().social_provider
     } else {
         let secret = Some("client_secret").filter(|name| !form.text(name).is_empty());

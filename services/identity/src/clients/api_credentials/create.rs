@@ -1,5 +1,8 @@
 use api::{
-    identity::v1::{CreateApiCredentialRequest, CreateApiCredentialResponse, ServiceAccountChange},
+    identity::v1::{
+        ApiCredential, CreateApiCredentialRequest, CreateApiCredentialResponse,
+        ServiceAccountChange,
+    },
     organisation::v1::{
         ApiCredentialAction, CheckApiCredentialAccessRequest, CreateMembershipRequest,
         GrantApplicationAccessRequest, application_service_client::ApplicationServiceClient,
@@ -19,23 +22,27 @@ use crate::{
         service_account::{Entity, Model},
     },
     error::Error,
+    foundation::idempotency::request_key,
 };
 
 /// Creates a credential with roles in an application, and returns its secret, which is shown only once.
 ///
 /// The caller grants the roles as to any member. If that fails after all, the credential is deleted again. One that a
-/// crash leaves behind is in the list, and nobody knows its secret.
+/// crash leaves behind is in the list, and nobody knows its secret. A retry gets the credential without its secret.
 pub(crate) async fn create(
     identity: &Identity,
     caller: &Caller,
     request: CreateApiCredentialRequest,
 ) -> Result<CreateApiCredentialResponse, Error> {
-    let CreateApiCredentialRequest { organisation_id, label, application_id, roles } = request;
     let mut fields = Fields::default();
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
+    let CreateApiCredentialRequest { organisation_id, label, application_id, roles, request_id: _ } =
+        request;
     let root = fields.read("organisation_id", parse_id(&organisation_id));
     let label = fields.read("label", DisplayName::parse(&label));
     let application = fields.read("application_id", parse_id(&application_id));
-    let (Some(root), Some(label), Some(_)) = (root, label, application) else {
+    let (Some(root), Some(label), Some(_), []) = (root, label, application, fields.violations())
+    else {
         return Err(Error::Invalid(fields));
     };
     let check = CheckApiCredentialAccessRequest {
@@ -50,6 +57,12 @@ pub(crate) async fn create(
     let id = identity.clock.new_id();
     let secret = kernel::random_secret();
     let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim::<ApiCredential>(&tx, identity.clock.now()).await? {
+        let account = lock(&tx, root, Fields::only("id", parse_id(&first.id))?).await?;
+        tx.commit().await?;
+        let api_credential = to_protos(identity, vec![account]).await?.pop();
+        return Ok(CreateApiCredentialResponse { api_credential, secret: String::new() });
+    }
     // A root has no row in this service, so concurrent calls take turns at the lock of its identifier.
     client_id::lock(&tx, &organisation_id, false).await?;
     if of_organisation(root).count(&*tx).await? >= u64::try_from(limit).unwrap_or_default() {
@@ -75,7 +88,7 @@ pub(crate) async fn create(
     };
     Entity::insert(account.clone().into_active_model()).exec_without_returning(&*tx).await?;
     publish_change(identity, &tx, &account, ServiceAccountChange::Created, caller).await?;
-    tx.commit().await?;
+    key.commit(tx, ApiCredential { id: id.to_string(), ..Default::default() }).await?;
 
     let access = GrantApplicationAccessRequest {
         application_id,

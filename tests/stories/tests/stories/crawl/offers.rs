@@ -4,6 +4,8 @@
 //! has taken away waits for a new copy of the data, unless another of its kind was submitted.
 //!
 //! A page cannot know which rows will be ticked. So a bulk action gets all of them, and must work for at least one.
+//!
+//! A form that has created something is sent again, as by a double click, and must create nothing more.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -11,6 +13,10 @@ use std::{
     path::Path,
 };
 
+use sea_orm::{
+    ConnectionTrait as _,
+    sea_query::{Expr, Query},
+};
 use stories::{OWNER, Process};
 use tempfile::TempDir;
 
@@ -28,6 +34,26 @@ const OF_A_RESOURCE: usize = 15;
 /// The badge of a row whose action was refused. Its page has the status 200.
 const REFUSED_ROW: &str = "Not done";
 const CHANGED_ROW: &str = "Done";
+
+/// The rows that forms create, in the database of each service. A started import adds other invitations meanwhile.
+const CREATED_ROWS: [(&str, &[&str]); 3] = [
+    ("identity", &["directories", "service_accounts", "social_providers"]),
+    ("notification", &["suppressions", "template_versions"]),
+    (
+        "organisation",
+        &[
+            "access_requests",
+            "access_reviews",
+            "applications",
+            "group_mappings",
+            "invitation_imports",
+            "invitations WHERE email LIKE 'crawl%'",
+            "join_links",
+            "organisations",
+            "roles",
+        ],
+    ),
+];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
@@ -96,15 +122,19 @@ async fn crawl(example: &Path, email: &str, password: &'static str) -> Vec<Strin
     bulk.sort_by_key(|it| it.name.contains("suspend"));
     let mut offers = single;
     let mut faults = BTreeSet::new();
+    let mut repeated = BTreeSet::new();
     loop {
         let count = offers.len();
         offers = round.submit_all(offers).await;
         faults.append(&mut round.faults);
+        repeated.append(&mut round.repeated);
         if offers.is_empty() || offers.len() == count {
             println!("{email}: no longer offered: {offers:?}");
             offers = std::mem::take(&mut bulk);
         }
         if offers.is_empty() {
+            println!("{email}: sent twice: {repeated:#?}");
+            assert!(email != OWNER || repeated.len() >= 8, "hardly any form has created anything");
             return faults.iter().map(|fault| format!("{email}: {fault}")).collect();
         }
         round = Round::start(example, email, password).await;
@@ -127,6 +157,10 @@ struct Round {
     visitor: Visitor,
     password: &'static str,
     faults: BTreeSet<String>,
+    /// The creating forms that were sent twice.
+    repeated: BTreeSet<String>,
+    /// The databases of [`CREATED_ROWS`].
+    databases: Vec<db::Database>,
     _process: Process,
     _folder: TempDir,
 }
@@ -144,7 +178,20 @@ impl Round {
         let (process, ready) = up(folder.path(), &[], &[]).await;
         let mut visitor = Visitor::new(ready["url"].as_str().unwrap(), "en");
         assert_eq!(visitor.sign_in(email, password).await.status, 303, "{email}");
-        Self { visitor, password, faults: BTreeSet::new(), _process: process, _folder: folder }
+        let url = db::DatabaseUrl::Sqlite(data);
+        let mut databases = Vec::new();
+        for (service, _) in CREATED_ROWS {
+            databases.push(db::Database::connect(&url, service, 1).await.unwrap());
+        }
+        Self {
+            visitor,
+            password,
+            faults: BTreeSet::new(),
+            repeated: BTreeSet::new(),
+            databases,
+            _process: process,
+            _folder: folder,
+        }
     }
 
     /// Follows the links, and returns each kind of action once for each state of its page.
@@ -234,13 +281,34 @@ impl Round {
     }
 
     async fn submit(&mut self, action: &Action) -> Visit {
+        let before = self.count_rows().await;
         let visit = self.visitor.submit(&action.form, action.button, false).await;
-        let label = action.label();
+        let what = format!("{:?} at {}", action.label(), kind_of(&action.path));
+        let once = self.count_rows().await;
+        if once > before {
+            let status = self.visitor.submit(&action.form, action.button, false).await.status;
+            if status >= 500 || self.count_rows().await > once {
+                self.faults.insert(format!("{what} has a second result ({status})"));
+            }
+            self.repeated.insert(what.clone());
+        }
         let mut marks = visit.page.iter().flat_map(|it| &it.marks);
         if !(action.is_bulk && marks.any(|it| it == CHANGED_ROW)) {
-            self.check(&format!("{label:?} at {}", kind_of(&action.path)), &visit);
+            self.check(&what, &visit);
         }
         visit
+    }
+
+    async fn count_rows(&self) -> i64 {
+        let mut count = 0;
+        for (database, (_, tables)) in self.databases.iter().zip(CREATED_ROWS) {
+            let counts =
+                Vec::from_iter(tables.iter().map(|rows| format!("(SELECT count(*) FROM {rows})")));
+            let sum = Query::select().expr(Expr::cust(counts.join(" + "))).to_owned();
+            let row = database.read().query_one(&sum).await.unwrap().unwrap();
+            count += row.try_get_by_index::<i64>(0).unwrap();
+        }
+        count
     }
 
     /// Records a refusal. No page can know a rate limit.

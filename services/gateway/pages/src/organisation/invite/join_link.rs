@@ -33,7 +33,7 @@ struct NewLink {
     tabs: Tabs,
     offers: Offers,
     applications: Vec<ApplicationChoice>,
-    /// Only its roles and its application count.
+    /// Only its roles, its application and its `request_id` count.
     typed: TypedInvitation,
     domains: String,
     max_uses: String,
@@ -46,8 +46,10 @@ impl NewLink {
         gateway: &Gateway,
         person: &Auth,
         id: &str,
-        typed: TypedInvitation,
+        mut typed: TypedInvitation,
     ) -> Result<Self, Problem> {
+        // A corrected form is a new request.
+        typed.request_id = gateway.clock.new_id().to_string();
         let (tabs, mut offers) = tokio::try_join!(
             Tabs::read(gateway, person, id, "invitations"),
             Offers::read(gateway, person, id)
@@ -135,6 +137,7 @@ pub(in super::super) async fn create(
             seconds: Duration::days(days.into()).num_seconds(),
             nanos: 0,
         }),
+        request_id: typed.request_id.clone(),
     };
     let create = async {
         typed.offer_errors().require_none()?;

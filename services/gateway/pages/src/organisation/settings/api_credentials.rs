@@ -36,6 +36,8 @@ struct CredentialsPage {
     choices: Vec<RoleChoice>,
     typed_label: String,
     chosen_role: String,
+    /// Sent with the form, so that a second click creates no second credential.
+    request_id: String,
     errors: FormErrors,
 }
 
@@ -51,6 +53,7 @@ struct RoleChoice {
 #[template(path = "organisation/settings/api_credential_secret.html")]
 struct SecretPage {
     credential: ApiCredential,
+    /// Empty if the form was sent twice: the first answer had it.
     secret: String,
     command: String,
 }
@@ -77,6 +80,7 @@ impl CredentialsPage {
             choices,
             typed_label: String::new(),
             chosen_role: String::new(),
+            request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),
         })
     }
@@ -166,6 +170,7 @@ pub(super) async fn change(
                     label: form.text("label").to_owned(),
                     application_id: application.to_owned(),
                     roles: vec![role.to_owned()],
+                    request_id: form.text("request_id").to_owned(),
                 };
                 let answer = credentials.create_api_credential(request).await?.into_inner();
                 let content = SecretPage::new(
