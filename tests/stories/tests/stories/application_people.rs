@@ -458,9 +458,10 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     assert!(!submit(&invite, &member).await.page.contains(&changed));
     assert_eq!(scene.people(&wiki, &scene.school, "").await, ["ada@example.com granted user"]);
 
-    // The same holds for a role that the entry leaves to the application.
+    // The same holds for a role that the application would assign anyway.
     let assigned = scene.register(json!({ "assign_on_invite": true })).await;
-    let member = [("email", ADA), ("role", "user"), ("application", &assigned.id)];
+    let entry = format!("{} user", assigned.id);
+    let member = [("email", ADA), ("role", "user"), ("application", &entry)];
     assert!(submit(&invite, &member).await.page.contains("now have access to Wiki"));
     assert!(submit(&invite, &member).await.page.contains("Already members with this role"));
 }

@@ -15,7 +15,7 @@ mod search;
 mod table;
 mod typed;
 
-use api::organisation::v1::{Application, ListOrganisationsResponse};
+use api::organisation::v1::{Application, Invitation, ListOrganisationsResponse};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -29,7 +29,7 @@ use gateway_web::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    language, markup_with, page, translate_count, translate_with,
+    language, markup_with, page, translate, translate_count, translate_with,
 };
 use kernel::Permission;
 use service::Auth;
@@ -39,7 +39,7 @@ use self::{
     application_field::label_without_role,
     earlier::{read_earlier, read_member},
     offers::{Offers, is_default},
-    places::parent_name,
+    places::{Place, parent_name},
     recipients::{Recipient, read_recipients},
     results::{Results, invite, next_page},
     search::Search,
@@ -185,6 +185,31 @@ impl Invite {
         })
     }
 
+    fn place(&self) -> Place {
+        Place::of(&self.tabs.organisation)
+    }
+
+    fn differs_from(&self, earlier: &Invitation) -> bool {
+        !self.typed.is_offered_by(earlier, self.place().zone)
+    }
+
+    /// Says what an invitation offers: its roles, and its last day if it has one.
+    fn terms(&self, invitation: &Invitation) -> String {
+        let roles = role_names(&self.offers.roles, &invitation.roles);
+        match self.place().last_day(invitation) {
+            Some(day) => format!("{roles} · {day}"),
+            None => roles,
+        }
+    }
+
+    /// Says until when the person keeps the roles, and in which time zone.
+    fn last_day_hint(&self) -> String {
+        if self.typed.is_only_elsewhere {
+            return translate("invite-days.elsewhere");
+        }
+        translate_with("member-last-day-hint", "zone", self.place().zone.name())
+    }
+
     /// Says what becomes of the people who accept.
     fn offer(&self) -> String {
         let invited = &self.results.invited;
@@ -261,7 +286,7 @@ pub(super) async fn show(
 /// Where a directory can be searched, any text but addresses shows the form again, with the people who were found.
 ///
 /// Errors: 422 if something must be corrected. Then the form has the people who were not invited, and the
-/// page also says who was. After a likely typo in a domain, nobody is invited yet. Other errors have their own page.
+/// page also says who was. A member gets an administrative role only after a confirmation in that form. After a likely typo in a domain, nobody is invited yet. Other errors have their own page.
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(organisation): Path<String>,
@@ -296,7 +321,10 @@ pub(super) async fn create(
         spelling.check(&gateway, &person, &tabs, &emails).await?;
         match typed.has_other_places() {
             true => places::invite_at_each(&gateway, &person, &tabs, &mut typed, recipients).await,
-            false => Ok(invite(&gateway, &person, &organisation, &typed, recipients).await?),
+            false => {
+                let place = Place { id: organisation.clone(), ..Place::of(&tabs.organisation) };
+                Ok(invite(&gateway, &person, &place, &typed, recipients).await?)
+            }
         }
     };
     let mut results = match form.submit(send).await {

@@ -83,14 +83,7 @@ impl<'a> Ticks<'a> {
         self.keys.is_empty() && !self.assigned.is_empty()
     }
 
-    /// Returns the roles for the invitation to name.
-    ///
-    /// It names none if the application assigns the ticked one anyway. Naming it would make another offer: that differs
-    /// from pending invitations, and members with another role would get this one too.
     pub(super) fn into_roles(self) -> Vec<String> {
-        if self.keys == [self.assigned] {
-            return Vec::new();
-        }
         self.keys.into_iter().map(str::to_owned).collect()
     }
 }

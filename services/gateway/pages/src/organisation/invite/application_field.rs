@@ -42,16 +42,20 @@ impl<'a> ApplicationField<'a> {
             }
             let offer = offers.access_to(&application.id);
             let grantable = offer.filter(|it| it.may_grant_default_role);
-            if let Some(offer) = grantable {
-                // Naming a role that the application assigns anyway would make another offer: it differs from
-                // pending invitations, and members with another role would get this one too.
-                let default = from_ref(&application.default_role);
-                let is_implied = application.assign_on_invite && chosen_roles != Some(default);
-                let keys = if is_implied { &[] } else { default };
+            // A stored invitation can have a role that it does not name: the default at the time when it was made.
+            let is_unnamed = chosen_roles.is_some_and(<[_]>::is_empty);
+            let assigned = Some(&chosen.assigned_role_display_name)
+                .filter(|name| is_unnamed && !name.is_empty());
+            entries
+                .extend(assigned.map(|name| Entry::with_roles(application, &[], from_ref(name))));
+            if let Some(offer) =
+                grantable.filter(|offer| assigned != Some(&offer.default_role_display_name))
+            {
                 let name = name_with_reach(
                     &offer.default_role_display_name,
                     offer.default_role_applies_below,
                 );
+                let keys = from_ref(&application.default_role);
                 entries.push(Entry::with_roles(application, keys, &[name]));
             }
             if let Some(keys @ [_, ..]) = chosen_roles
@@ -61,14 +65,25 @@ impl<'a> ApplicationField<'a> {
                 let names = if names.is_empty() { keys } else { names };
                 entries.push(Entry::with_roles(application, keys, names));
             }
-            if grantable.is_some() && application.assign_on_invite {
+            if assigned.is_some() {
                 continue;
             }
-            without_role.push(Entry {
-                value: application.id.clone(),
-                label: label_without_role(application, offers),
-                gives_no_access: offers.needs_role(&application.id),
-            });
+            let value = application.id.clone();
+            if grantable.is_none() || !application.assign_on_invite {
+                let label = label_without_role(application, offers);
+                without_role.push(Entry {
+                    value,
+                    label,
+                    gives_no_access: offers.needs_role(&application.id),
+                });
+            } else if is_unnamed {
+                // The invitation is older than the setting, so it gives no role.
+                let gives_no_access = chosen.gives_no_access;
+                let note =
+                    if gives_no_access { "invite-entry-no-access" } else { "invite-entry-no-role" };
+                let label = format!("{} ({})", application.display_name, translate(note));
+                without_role.push(Entry { value, label, gives_no_access });
+            }
         }
         entries.append(&mut without_role);
         Self {
@@ -137,7 +152,7 @@ mod tests {
 
     use super::*;
 
-    /// Returns the entries for one application, as `value: label`.
+    /// Returns the entries for one application, as `value: label`. `chosen` can end with ` as ` and an assigned role.
     fn entries(setting: &str, may_grant_default_role: bool, chosen: &str) -> Vec<String> {
         let application = Application {
             id: "a1".to_owned(),
@@ -159,8 +174,9 @@ mod tests {
         };
         let access = vec![offer];
         let offers = Offers { roles: Vec::new(), applications: vec![application], access };
-        let entries =
-            ApplicationField::new(&offers, &parse(chosen), &FormErrors::default()).entries;
+        let (value, assigned) = chosen.split_once(" as ").unwrap_or((chosen, ""));
+        let chosen = Invitation { assigned_role_display_name: assigned.to_owned(), ..parse(value) };
+        let entries = ApplicationField::new(&offers, &chosen, &FormErrors::default()).entries;
         entries.iter().map(|it| format!("{}: {}", it.value, it.label)).collect()
     }
 
@@ -174,7 +190,7 @@ mod tests {
 
     #[test]
     fn an_application_comes_with_its_default_role_if_the_inviter_may_grant_it() {
-        assert_eq!(entries("assigned", true, ""), [IMPLIED]);
+        assert_eq!(entries("assigned", true, ""), [READER]);
         assert_eq!(entries("closed", true, ""), [READER, "a1: Wiki (no access)"]);
         assert_eq!(entries("open", true, ""), [READER, "a1: Wiki (access without a role)"]);
         assert_eq!(entries("closed", false, ""), ["a1: Wiki (no access)"]);
@@ -186,11 +202,13 @@ mod tests {
 
     #[test]
     fn the_present_offer_of_an_invitation_has_exactly_one_entry() {
-        assert_eq!(entries("assigned", true, "a1"), [IMPLIED]);
+        assert_eq!(entries("assigned", true, "a1 as Reader"), [IMPLIED]);
+        assert_eq!(entries("assigned", true, "a1 as Pupil"), ["a1: Wiki (role: Pupil)", READER]);
+        assert_eq!(entries("assigned", true, "a1"), [READER, "a1: Wiki (access without a role)"]);
         assert_eq!(entries("assigned", true, "a1 reader"), [READER]);
         assert_eq!(
             entries("assigned", true, "a1 editor"),
-            [IMPLIED, "a1 editor: Wiki (role: editor)"]
+            [READER, "a1 editor: Wiki (role: editor)"]
         );
     }
 }

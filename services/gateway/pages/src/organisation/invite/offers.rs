@@ -18,6 +18,16 @@ pub(in super::super) struct Offers {
     pub access: Vec<ApplicationOffer>,
 }
 
+/// The access that an invitation gives in its application if no role is ticked.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum ImpliedAccess {
+    /// The invitation names its roles or no application, or the application is open.
+    Unneeded,
+    /// The application assigns its default role.
+    DefaultRole,
+    Nothing,
+}
+
 impl Offers {
     pub async fn read(
         gateway: &Gateway,
@@ -62,6 +72,16 @@ impl Offers {
         self.access_to(application).is_some_and(|it| it.needs_role)
     }
 
+    /// Returns the access that an invitation for this application gives without roles.
+    pub(super) fn implied_access(&self, id: &str) -> ImpliedAccess {
+        let application = self.applications.iter().find(|application| application.id == id);
+        match application {
+            _ if self.needs_role(id) => ImpliedAccess::Nothing,
+            Some(application) if !application.assign_on_invite => ImpliedAccess::Unneeded,
+            _ => ImpliedAccess::DefaultRole,
+        }
+    }
+
     /// Returns the applications that an invitation can lead to.
     pub fn invitable_applications(&self) -> impl Iterator<Item = &Application> {
         self.applications.iter().filter(|application| !application.redirect_urls.is_empty())
@@ -83,8 +103,8 @@ impl Offers {
         let chosen = default.or_else(|| invitable.next().filter(|_| invitable.next().is_none()))?;
         let offer = self.access_to(&chosen.id)?;
         let needs_no_grant = !offer.needs_role && !chosen.assign_on_invite;
-        let names_role = offer.may_grant_default_role && !chosen.assign_on_invite;
-        (offer.may_grant_default_role || needs_no_grant).then(|| Invitation {
+        let names_role = offer.may_grant_default_role;
+        (names_role || needs_no_grant).then(|| Invitation {
             application_id: chosen.id.clone(),
             application_roles: Vec::from_iter(names_role.then(|| chosen.default_role.clone())),
             ..Default::default()

@@ -2,9 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use api::organisation::v1::{ListOrganisationsResponse, ListRolesRequest, Organisation};
-use gateway_web::{FormErrors, FormRejection, http::clients::Gateway, translate, translate_with};
-use kernel::Permission;
+use api::organisation::v1::{
+    GetOrganisationRequest, Invitation, ListOrganisationsResponse, ListRolesRequest, Organisation,
+};
+use gateway_web::{
+    FormErrors, FormRejection, http::clients::Gateway, http::timestamp::moment, language,
+    translate, translate_with,
+};
+use kernel::{Permission, TimeZone};
 use service::Auth;
 use tonic::Status;
 
@@ -21,6 +26,33 @@ use crate::{
 
 /// The organisations that the form lists.
 pub(super) const LISTED: u8 = 100;
+
+/// An organisation into which the form invites.
+pub(super) struct Place {
+    pub id: String,
+    pub name: String,
+    /// The time zone in which the typed days count there.
+    pub zone: TimeZone,
+}
+
+impl Place {
+    /// The organisation must come from `GetOrganisation`, because no list has the inherited time zone.
+    pub fn of(organisation: &Organisation) -> Self {
+        let appearance = organisation.effective_appearance.as_ref();
+        let zone = appearance.and_then(|appearance| TimeZone::parse(&appearance.time_zone).ok());
+        Self {
+            id: organisation.id.clone(),
+            name: organisation.display_name.clone(),
+            zone: zone.unwrap_or_default(),
+        }
+    }
+
+    /// Says when the offered membership ends, if it does.
+    pub fn last_day(&self, invitation: &Invitation) -> Option<String> {
+        let day = language::current().date(&moment(invitation.membership_expires_at)?, self.zone);
+        Some(translate_with("invite-days.until", "date", &day))
+    }
+}
 
 /// What became of each person at one organisation.
 pub(super) struct Report {
@@ -86,18 +118,23 @@ pub(super) async fn invite_at_each(
     // Each field and sentence, with the organisations that have said it.
     let mut refusals = BTreeMap::<_, Vec<_>>::new();
     let mut left = Vec::new();
+    let mut promotions = Vec::new();
     for Organisation { id, display_name: name, .. } in places {
         let refused = |field, sentence| Results {
             left: recipients.clone(),
             errors: FormErrors::one(field, sentence),
             ..Default::default()
         };
+        let mut place = Place { id: id.clone(), name: name.clone(), zone: TimeZone::default() };
         let attempt = async {
             // In another root, the same key can name a role with other rights than the form has shown.
             if find_role(gateway, person, &id, &typed.role).await? != shown_role {
                 return Ok(refused("role", translate("invite-elsewhere.other-role")));
             }
-            invite(gateway, person, &id, typed, recipients.clone()).await
+            let request = GetOrganisationRequest { id: id.clone() };
+            let found = gateway.organisations(person.clone()).get_organisation(request).await?;
+            place.zone = Place::of(&found.into_inner().organisation.unwrap_or_default()).zone;
+            invite(gateway, person, &place, typed, recipients.clone()).await
         };
         let results = attempt.await.unwrap_or_else(|problem| {
             refused("email", translate_with("problem-other", "detail", &problem.detail))
@@ -114,18 +151,19 @@ pub(super) async fn invite_at_each(
         reports.push(Report {
             id,
             name,
-            answers: answers(&results),
+            answers: answers(&results, typed, &place),
             gives_no_access,
             needs_approval,
         });
         left.extend(results.left);
+        promotions.extend(results.promotions);
     }
     recipients.retain(|recipient| left.contains(recipient));
     let mut errors = FormErrors::default();
     for ((field, sentence), names) in refusals {
         errors.add(&field, format!("{}: {sentence}", names.join(", ")));
     }
-    Ok(Results { reports, errors, left: recipients, ..Default::default() })
+    Ok(Results { reports, errors, left: recipients, promotions, ..Default::default() })
 }
 
 /// Returns the id of the role that a key names at an organisation.
@@ -141,11 +179,20 @@ async fn find_role(
     Ok(roles.into_iter().find(|role| role.key == key).map(|role| role.id))
 }
 
-fn answers(results: &Results) -> Vec<Answer> {
+/// Says what became of each person. A row is done only if the person now has, or is offered, what was ticked.
+fn answers(results: &Results, typed: &TypedInvitation, place: &Place) -> Vec<Answer> {
     let Results { invited, pending, members, changed, left, errors, .. } = results;
     let done = |email: &str, message| Answer::of(email, email, Ok(translate(message)), &[]);
-    let mut answers = Vec::from_iter(invited.iter().map(|new| done(&new.email, "members-invited")));
-    answers.extend(pending.iter().map(|old| done(&old.email, "invite-elsewhere.pending")));
+    let offered = |invitation: &Invitation, message| {
+        let mut answer = done(&invitation.email, message);
+        answer.words.extend(place.last_day(invitation).map(|day| format!(" · {day}")));
+        answer
+    };
+    let mut answers = Vec::from_iter(invited.iter().map(|new| offered(new, "members-invited")));
+    answers.extend(pending.iter().map(|old| match typed.is_offered_by(old, place.zone) {
+        true => offered(old, "invite-elsewhere.pending"),
+        false => Answer { is_done: false, ..done(&old.email, "invited-before.differs") },
+    }));
     answers.extend(changed.iter().map(|member| done(&member.email, "invite-elsewhere.changed")));
     answers.extend(members.iter().map(|email| done(email, "invite-elsewhere.member")));
     answers.extend(errors.all().map(|(field, sentence)| Answer {

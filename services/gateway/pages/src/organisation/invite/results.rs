@@ -6,18 +6,23 @@ use api::{
 };
 use futures::{StreamExt as _, stream};
 use gateway_web::{
-    FormErrors, days,
+    FormErrors,
     form::request_id_for,
     form_rejection::sentences,
     http::{clients::Gateway, problem::Problem},
-    translate, translate_with,
+    time, translate, translate_with,
 };
 use kernel::{Permission, parse_id};
 use service::Auth;
 
 use super::{
-    TypedInvitation, member::give_at_once, name::Name, offers::Offers, places::Report,
-    recipients::Recipient, required::explain_empty,
+    TypedInvitation,
+    member::{OWN_DAYS, Promotion, give_at_once},
+    name::Name,
+    offers::{ImpliedAccess, Offers},
+    places::{Place, Report},
+    recipients::Recipient,
+    required::explain_empty,
 };
 use crate::{form_messages, organisation::attributes::parse_lines, tabs::Tabs};
 
@@ -35,6 +40,8 @@ pub(super) struct Results {
     pub reports: Vec<Report>,
     /// The people who were not invited, because something must be corrected first.
     pub left: Vec<Recipient>,
+    /// The grants to some of them that the person must confirm.
+    pub promotions: Vec<Promotion>,
     pub errors: FormErrors,
     /// True if the form names an application, but offers no access to it.
     pub offers_no_access: bool,
@@ -63,24 +70,25 @@ impl Results {
 pub(super) async fn invite(
     gateway: &Gateway,
     person: &Auth,
-    organisation: &str,
+    place: &Place,
     typed: &TypedInvitation,
     recipients: Vec<Recipient>,
 ) -> Result<Results, Problem> {
-    let offers_no_access = !typed.application.is_empty()
-        && typed.application_roles.is_empty()
-        && Offers::read_applications(gateway, person, organisation)
-            .await?
-            .needs_role(&typed.application);
+    let implied = if typed.application.is_empty() || !typed.application_roles.is_empty() {
+        ImpliedAccess::Unneeded
+    } else {
+        let offers = Offers::read_applications(gateway, person, &place.id).await?;
+        offers.implied_access(&typed.application)
+    };
     let calls = recipients.into_iter().map(|recipient| async {
-        let outcome =
-            create(gateway, person, organisation, typed, &recipient, offers_no_access).await;
+        let outcome = create(gateway, person, place, typed, &recipient, implied).await;
         (recipient, outcome)
     });
     let outcomes: Vec<_> =
         stream::iter(calls).buffered(crate::answers::CONCURRENT_CALLS).collect().await;
     let is_one = outcomes.len() == 1;
-    let mut results = Results { offers_no_access, ..Default::default() };
+    let mut results =
+        Results { offers_no_access: implied == ImpliedAccess::Nothing, ..Default::default() };
     let mut refused = BTreeMap::<_, Vec<_>>::new();
     let mut other = None;
     for (recipient, outcome) in outcomes {
@@ -101,11 +109,16 @@ pub(super) async fn invite(
                 results.members.push(recipient.email);
                 continue;
             }
-            Ok(Outcome::HasOwnDays) => {
-                refused
-                    .entry(translate("invite-days-member"))
-                    .or_default()
-                    .push(recipient.email.clone());
+            Ok(Outcome::Refused(message)) => {
+                refused.entry(translate(message)).or_default().push(recipient.email.clone());
+                results.left.push(recipient);
+                continue;
+            }
+            Ok(Outcome::Unconfirmed(promotion)) => {
+                if results.promotions.is_empty() {
+                    results.errors.add("promote", translate("invite-promote.unconfirmed"));
+                }
+                results.promotions.push(promotion);
                 results.left.push(recipient);
                 continue;
             }
@@ -146,20 +159,21 @@ pub(super) enum Outcome {
     Pending(Invitation),
     Changed(Membership),
     Member,
-    /// The form has a first or last day, but the person is a member. Their new role would not keep to these days.
-    HasOwnDays,
+    /// The message that says why a member does not get what was ticked.
+    Refused(&'static str),
+    Unconfirmed(Promotion),
 }
 
 async fn create(
     gateway: &Gateway,
     person: &Auth,
-    organisation: &str,
+    place: &Place,
     typed: &TypedInvitation,
     recipient: &Recipient,
-    offers_no_access: bool,
+    implied: ImpliedAccess,
 ) -> Result<Outcome, Problem> {
     if let Some(outcome) =
-        give_at_once(gateway, person, organisation, typed, &recipient.email, offers_no_access).await
+        give_at_once(gateway, person, place, typed, &recipient.email, implied).await
     {
         return Ok(outcome);
     }
@@ -172,13 +186,13 @@ async fn create(
         },
         false => recipient.name.clone(),
     };
-    let request_key = match typed.others.iter().any(|other| other == organisation) {
-        true => format!("{organisation} {}", recipient.email),
+    let request_key = match typed.others.contains(&place.id) {
+        true => format!("{} {}", place.id, recipient.email),
         false => recipient.email.clone(),
     };
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
-            organisation_id: organisation.to_owned(),
+            organisation_id: place.id.clone(),
             email: recipient.email.clone(),
             first_name: name.first,
             last_name: name.last,
@@ -194,9 +208,8 @@ async fn create(
             skip_default_application: true,
             locale: typed.language.clone(),
             personal_message: typed.message.clone(),
-            membership_valid_from: days::start_of(&typed.begins)
-                .filter(|_| !days::is_today(&typed.begins)),
-            membership_expires_at: days::end_of(&typed.ends),
+            membership_valid_from: typed.valid_from(place.zone),
+            membership_expires_at: time::end_of(&typed.ends, place.zone),
             ..Default::default()
         }),
         request_id: request_id_for(&typed.request_id, &request_key),
@@ -211,6 +224,7 @@ async fn create(
     };
     match refused.reason() {
         Reason::InvitationPending => {}
+        Reason::AlreadyMember if typed.has_days() => return Ok(Outcome::Refused(OWN_DAYS)),
         Reason::AlreadyMember => return Ok(Outcome::Member),
         _ => return Err(refused),
     }
@@ -230,6 +244,10 @@ pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results)
         return None;
     }
     let Results { invited, pending, members, changed, left, .. } = results;
+    // The service has taken this last day from a membership, so the person has not seen it yet.
+    if typed.ends.is_empty() && invited.iter().any(|new| new.membership_expires_at.is_some()) {
+        return None;
+    }
     if typed.is_for_application
         && left.is_empty()
         && pending.is_empty()

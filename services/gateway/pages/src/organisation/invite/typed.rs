@@ -1,4 +1,7 @@
-use gateway_web::{Form, FormErrors, days, translate, translate_count};
+use api::organisation::v1::Invitation;
+use gateway_web::{Form, FormErrors, days, request_context, time, translate, translate_count};
+use kernel::TimeZone;
+use prost_types::Timestamp;
 
 use super::{
     application_choice::Ticks,
@@ -42,6 +45,10 @@ pub(super) struct TypedInvitation {
     /// The first and the last day of the membership. Either may be empty.
     pub begins: String,
     pub ends: String,
+    /// The end of the person's membership, if the form knows it. An invitation without a last day takes it.
+    pub member_end: Option<Timestamp>,
+    /// The ticked values of [`super::member::Promotion`].
+    pub confirmed: Vec<String>,
     /// The id of this form. If it is submitted twice, each person gets only one invitation.
     pub request_id: String,
 }
@@ -75,6 +82,8 @@ impl TypedInvitation {
             message: text("message").replace("\r\n", "\n"),
             begins: text("begins"),
             ends: text("ends"),
+            member_end: None,
+            confirmed: form.texts("promote").take(MAX_PEOPLE).map(str::to_owned).collect(),
             request_id: text("request_id"),
         }
     }
@@ -89,6 +98,23 @@ impl TypedInvitation {
 
     pub fn has_days(&self) -> bool {
         !self.begins.is_empty() || !self.ends.is_empty()
+    }
+
+    /// Returns the first moment of the membership in a time zone. `None` if it begins at once.
+    pub fn valid_from(&self, zone: TimeZone) -> Option<Timestamp> {
+        let is_today = self.begins == zone.day(&request_context::now()).to_string();
+        time::start_of(&self.begins, zone).filter(|_| !is_today)
+    }
+
+    /// Returns true if an earlier invitation names all the ticked roles, and has the typed days.
+    pub fn is_offered_by(&self, earlier: &Invitation, zone: TimeZone) -> bool {
+        let has_access = earlier.application_id == self.application
+            && self.application_roles.iter().all(|role| earlier.application_roles.contains(role));
+        earlier.roles.contains(&self.role)
+            && (self.application.is_empty() || has_access)
+            && (self.begins.is_empty() || earlier.membership_valid_from == self.valid_from(zone))
+            && (self.ends.is_empty()
+                || earlier.membership_expires_at == time::end_of(&self.ends, zone))
     }
 
     /// Checks the rules that the service does not know.
