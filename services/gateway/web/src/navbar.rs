@@ -250,6 +250,7 @@ fn confirmation(parameter: &str) -> Option<&'static str> {
         "domain-released" => "account-saved.domain-released",
         "social-provider-deleted" => "social-delete.done",
         "email-resent" => "account-saved.email-resent",
+        "emails-allowed" => "allow-done",
         "mapping-deleted" => "account-saved.mapping-deleted",
         "role-deleted" => "account-saved.role-deleted",
         "signed-out" => "account-saved.signed-out",

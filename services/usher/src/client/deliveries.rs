@@ -232,8 +232,16 @@ async fn resend(
     for id in ids {
         let mut client = DeliveryServiceClient::new(session.notification().await?);
         let request = ResendDeliveryRequest { id, force, ..Default::default() };
-        let answer = client.resend_delivery(request).await.map_err(|it| to_error(&it))?;
-        deliveries.extend(answer.into_inner().delivery);
+        match client.resend_delivery(request).await {
+            Ok(answer) => deliveries.extend(answer.into_inner().delivery),
+            Err(status) => {
+                // The earlier ones stay resent, so the error must not hide them.
+                if !deliveries.is_empty() {
+                    print(deliveries, output, out)?;
+                }
+                return Err(to_error(&status));
+            }
+        }
     }
     print(deliveries, output, out)
 }

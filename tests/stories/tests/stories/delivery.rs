@@ -458,7 +458,11 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
         let button = if page == "mail" { ("action", "allow") } else { ("allow", &*mail) };
         let answer = visitor.submit_with_cookie(&visitor.url(&path), &[button], &cookie).await;
         assert_eq!(answer.status, 303, "{}", answer.page);
-        if page == "member" {
+        if page == "mail" {
+            let url = visitor.url(&path);
+            let answer = visitor.submit_with_cookie(&url, &[("action", "send")], &cookie).await;
+            assert_eq!(answer.status, 303, "{}", answer.page);
+        } else if page == "member" {
             visitor.post("/api/forgotten-password", &serde_json::json!({ "email": email })).await;
         }
         platform.nth_mail_to(&email, 2).await;

@@ -62,6 +62,30 @@ pub(super) async fn save(
     Ok(Outcome::Proposed(format!("/access-requests/{id}")))
 }
 
+/// Adds all roles of the request to those that the member has, with one call. Without roles, only a member without
+/// access gets the default role.
+pub(super) async fn add_roles(
+    gateway: &Gateway,
+    person: &Auth,
+    mut request: GrantApplicationAccessRequest,
+) -> Result<Outcome, Problem> {
+    let of_member = ListApplicationAccessRequest {
+        application_id: request.application_id.clone(),
+        organisation_id: request.organisation_id.clone(),
+        user_id: request.user_id.clone(),
+        ..Default::default()
+    };
+    let listed = gateway.applications(person.clone()).list_application_access(of_member).await?;
+    let held = listed.into_inner().access.pop().unwrap_or_default();
+    request.roles.retain(|role| !held.roles.contains(role));
+    if request.roles.is_empty() && !held.roles.is_empty() {
+        return Ok(Outcome::Granted);
+    }
+    let roles = [&held.roles[..], &request.roles].concat();
+    let request = GrantApplicationAccessRequest { roles, etag: held.etag, ..request };
+    save(gateway, person, request, &held.roles).await
+}
+
 /// Returns true if a service account is an API credential to which the reader cannot give roles.
 pub(super) async fn needs_approver(
     gateway: &Gateway,
@@ -104,29 +128,14 @@ pub(super) struct RoleGrant<'a> {
 impl RoleGrant<'_> {
     /// Adds the role to those that a member has.
     pub async fn add(&self, user: &str, organisation: &str) -> Result<Outcome, Problem> {
-        let request = ListApplicationAccessRequest {
-            application_id: self.application.to_owned(),
-            organisation_id: organisation.to_owned(),
-            user_id: user.to_owned(),
-            ..Default::default()
-        };
-        let mut applications = self.gateway.applications(self.person.clone());
-        let listed = applications.list_application_access(request).await?;
-        let held = listed.into_inner().access.pop().unwrap_or_default();
-        if held.roles.iter().any(|it| it == self.role || self.role.is_empty()) {
-            return Ok(Outcome::Granted);
-        }
-        let mut roles = held.roles.clone();
-        roles.extend((!self.role.is_empty()).then(|| self.role.to_owned()));
         let request = GrantApplicationAccessRequest {
             application_id: self.application.to_owned(),
             organisation_id: organisation.to_owned(),
             user_id: user.to_owned(),
-            roles,
-            etag: held.etag,
+            roles: Vec::from_iter((!self.role.is_empty()).then(|| self.role.to_owned())),
             ..Default::default()
         };
-        save(self.gateway, self.person, request, &held.roles).await
+        add_roles(self.gateway, self.person, request).await
     }
 
     /// Adds the role for the member of a row, and says what became of it.

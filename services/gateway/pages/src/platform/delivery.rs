@@ -104,8 +104,8 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, content))
 }
 
-/// `POST /platform/deliveries/{id}`: resends an email, also to a mailbox that was repaired. It leads back to its
-/// page (303).
+/// `POST /platform/deliveries/{id}`: resends an email, or allows emails to a mailbox that was repaired. It leads back
+/// to its page (303).
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn resend(
@@ -122,14 +122,17 @@ pub(super) async fn resend(
     let send = async {
         if form.text("action") == "allow" {
             let request = AllowMailsRequest { delivery_id: id.clone() };
-            gateway.suppressions(person.clone()).allow_mails(request).await?;
+            let allowed = gateway.suppressions(person.clone()).allow_mails(request).await;
+            return allowed.map(|_| "emails-allowed");
         }
-        deliveries.resend_delivery(request).await
+        deliveries.resend_delivery(request).await.map(|_| "email-resent")
     };
-    let Err(rejection) = form.submit(send).await else {
-        return Ok(
-            Redirect::to(&format!("/platform/deliveries/{id}?saved=email-resent")).into_response()
-        );
+    let rejection = match form.submit(send).await {
+        Ok(saved) => {
+            let next = format!("/platform/deliveries/{id}?saved={saved}");
+            return Ok(Redirect::to(&next).into_response());
+        }
+        Err(rejection) => rejection,
     };
     let errors = rejection.explain(&form_messages::beside(
         "actions",

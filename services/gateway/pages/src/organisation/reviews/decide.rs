@@ -4,8 +4,8 @@ use api::{
     Reason,
     organisation::v1::{
         AccessReview, AccessReviewChoice, AccessReviewDecision as Decision,
-        DecideAccessReviewItemsRequest, ListAccessReviewItemsRequest, ListMembershipsRequest,
-        RestoreMembershipRequest,
+        DecideAccessReviewItemsRequest, GrantApplicationAccessRequest,
+        ListAccessReviewItemsRequest, ListMembershipsRequest, RestoreMembershipRequest,
     },
 };
 use askama::Template;
@@ -28,7 +28,7 @@ use crate::{
     form_messages,
     lists::List,
     organisation::{
-        grant::RoleGrant,
+        grant,
         members::{
             key_of,
             removal::Leavers,
@@ -230,10 +230,15 @@ impl Decide {
                 gateway.memberships(person.clone()).restore_membership(request).await?;
             }
             let held = row.member.applications.iter().find(|it| it.id == application);
-            let roles = held.map(|it| it.roles.as_slice()).unwrap_or_default();
-            for role in roles {
-                let grant = RoleGrant { gateway, person, organisation, application, role };
-                message = grant.add(&row.member.user_id, organisation).await?.message_or(message);
+            if let Some(held) = held.filter(|held| !held.roles.is_empty()) {
+                let request = GrantApplicationAccessRequest {
+                    application_id: application.to_owned(),
+                    organisation_id: organisation.to_owned(),
+                    user_id: row.member.user_id.clone(),
+                    roles: held.roles.clone(),
+                    ..Default::default()
+                };
+                message = grant::add_roles(gateway, person, request).await?.message_or(message);
             }
             Ok::<_, Problem>(translate(message))
         };
