@@ -89,7 +89,7 @@ pub(crate) const MAIL_TEXT: &[Row] = &[(Reason(EtagMismatch), "body", "mail-chan
 /// A role of an organisation.
 pub(crate) const ROLE: &[Row] = &[
     (Field("replacement"), "replacement", "invite-wrong-role"),
-    (Reason(InvalidArgument), "display_name", "name-wrong"),
+    (Reason(InvalidArgument), "display_name", "role-wrong-name"),
     (Reason(RoleExists), "display_name", "role-exists"),
     (Reason(RoleHeld), "replacement", "role-held"),
     (Reason(RolesReserved), "permissions", "reserved-roles.definition"),
@@ -209,6 +209,7 @@ pub(crate) const DECISION: &[Row] = &[
     (Reason(MemberRequired), "reason", "request-no-member"),
     (Reason(RoleFromGroup), "reason", "request-too-early"),
     (Reason(MembershipOutlastsOffer), "reason", "request-dates"),
+    (Reason(InvitationSuperseded), "reason", "request-superseded"),
     (Reason(LastOwner), "reason", "request-last-owner"),
     (Reason(RoleNotFound), "reason", "request-gone"),
     (Reason(ApplicationNotFound), "reason", "request-gone"),

@@ -57,6 +57,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, OwnRequest, GrantCeilingExceeded, RequesterRequired])
             .refuses(&[RoleNotInvitable, ConfirmationRequired, AccessRequestNotFound])
             .refuses(&[OrganisationNotFound, AccessRequestSettled, MemberRequired])
+            .refuses(&[InvitationSuperseded])
             .refuses(&[OrganisationArchived, OrganisationSuspended, RoleFromGroup, LastOwner])
             .refuses(&[DomainNotAllowed, PasswordAccountsRefused, AccountUnusable])
             .refuses(&[MembershipOutlastsOffer])

@@ -53,7 +53,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("removeApplication", "Remove an application, and all access to it")
             .idempotent()
             .refuses(&[PermissionMissing, ResourceProtected, ApplicationNotFound])
-            .refuses(&[OrganisationArchived])
             .forward::<RemoveApplicationRequest>(),
         Operation::post("/api/applications/{id}/callback-secret", 200)
             .named("rotateCallbackSecret", "Rotate the secret that signs an application's webhooks")
@@ -130,7 +129,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         .idempotent()
         .conditional()
         .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
-        .refuses(&[OrganisationNotFound, ApplicationNotFound, OrganisationArchived, AlreadyMember])
+        .refuses(&[OrganisationNotFound, ApplicationNotFound, AlreadyMember])
         .refuses(&[RoleFromGroup, SecondFactorRequired])
         .forward::<WithdrawApplicationAccessRequest>(),
         Operation::get("/api/applications/{application_id}/access/{user_id}", 200)

@@ -82,7 +82,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("removeMember", "Remove a member; with `me` as `user_id` the caller leaves")
             .idempotent()
             .refuses(&[PermissionMissing, GrantCeilingExceeded, OwnerProtected])
-            .refuses(&[OrganisationNotFound, MembershipNotFound, LastOwner, OrganisationArchived])
+            .refuses(&[OrganisationNotFound, MembershipNotFound, LastOwner])
             .refuses(&[RoleFromGroup, SecondFactorRequired])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
         Operation::post("/api/organisations/{id}/members/{user_id}/remove", 200)
@@ -91,7 +91,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::some::<RemoveMembershipRequest>(&["recursive"]))
             .answers::<RemoveMembershipResponse>()
             .refuses(&[PermissionMissing, GrantCeilingExceeded, OwnerProtected])
-            .refuses(&[OrganisationNotFound, LastOwner, OrganisationArchived, RoleFromGroup])
+            .refuses(&[OrganisationNotFound, LastOwner, RoleFromGroup])
             .refuses(&[SecondFactorRequired])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
         Operation::get("/api/organisations/{id}/removed-members", 200)

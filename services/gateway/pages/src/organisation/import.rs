@@ -77,6 +77,7 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         (Reason::Hidden, _) => translate("import-row-hidden"),
         (Reason::Inactive, _) => translate("import-row-inactive"),
         (Reason::Unconfirmed, _) => translate("import-wrong-unconfirmed"),
+        (Reason::OrganisationMoved, _) => translate("import-moved"),
         (Reason::InviterLostRight, _) => translate("import-wrong-inviter"),
         (Reason::InvitationSuperseded, _) => translate("import-wrong-superseded"),
         (Reason::Invalid, "") => translate("import-wrong-cells"),

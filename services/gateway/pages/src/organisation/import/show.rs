@@ -159,6 +159,9 @@ impl Import {
         let people = usize::try_from(self.file.invitable_rows).unwrap_or_default();
         match self.file.state() {
             _ if !self.tabs.is_active() => String::new(),
+            _ if Reason::named(&self.file.stop_reason) == Reason::OrganisationMoved => {
+                String::new()
+            }
             InvitationImportState::Stopped if self.file.unchecked_rows > 0 => {
                 translate("import-check")
             }
@@ -186,6 +189,7 @@ impl Import {
             (None, _) if self.file.stop_reason.is_empty() => String::new(),
             // An archived organisation hides this page. After it is restored, there is nothing to say.
             (None, Reason::OrganisationArchived) => String::new(),
+            (None, Reason::OrganisationMoved) => translate("import-moved"),
             (None, _) => translate("import-stopped-about"),
         }
     }
