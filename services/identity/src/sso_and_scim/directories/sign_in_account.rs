@@ -222,6 +222,7 @@ impl Person<'_> {
             let is_offer =
                 invited.as_ref().is_some_and(|account| account.status == Status::Invited);
             let is_vouched = self.claimant().email == invitee.email;
+            let is_by_user_name = invited.is_some() && !is_vouched;
             matched.account = match (bound, matched.account) {
                 // The person has a new address, and was invited at that. Their account takes the invitation over.
                 (Some(_), own) => own.filter(|own| own.id == invitee.id || is_offer && is_vouched),
@@ -239,6 +240,8 @@ impl Person<'_> {
                     invitee.reserve_use(identity).await?;
                 }
                 return Ok(Ok(AccountMatch {
+                    // A move to the token's address would revoke the invitation. The next sign-in makes it.
+                    vouched_email: matched.vouched_email.filter(|_| !is_by_user_name),
                     has_link,
                     policy: invitee.policy,
                     invited_phone: invitee.phone,

@@ -71,6 +71,14 @@ async fn t23_a_user_name_matches_an_invitation_as_an_unverified_address() {
     assert!(!staff.last_failure().await.contains('@'));
     assert_says(&staff.accept(&unused, named("gh@staff.example")).await, 200, "Welcome");
 
+    // Her account moves to the token's address only at her next sign-in, because that revokes its invitations.
+    let members = format!("/api/organisations/{}/members?query=gh@", staff.scene.school);
+    let member = staff.scene.owner.get(&members).await.expect(200)["members"][0].clone();
+    let id = member["user_id"].as_str().expect("a member");
+    assert_eq!(staff.user(id).await["email"], "gh@staff.example");
+    staff.sign_in(named("gh@staff.example")).await;
+    assert_eq!(staff.user(id).await["email"], PRIMARY);
+
     // Her account does not take over the invitation of a user name that she has typed.
     let foreign = staff.invite_again("alan@staff.example").await;
     assert_says(&staff.accept(&foreign, named("alan@staff.example")).await, 403, "but alan@");
