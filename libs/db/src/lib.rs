@@ -20,6 +20,7 @@ pub mod inbox;
 mod insert;
 pub mod key_fingerprint;
 pub mod known_broker;
+pub mod lasting_key;
 mod lateral_join;
 pub mod migration;
 pub mod outbox;
