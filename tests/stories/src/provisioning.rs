@@ -112,7 +112,7 @@ impl Provisioning {
         Self { directory, issuer, scim, owner, identity, organisation: platform.organisation() }
     }
 
-    /// Vouches for an account. That binds whoever wants it, or else opens it by its address.
+    /// Vouches for an account, so that the directory's person at its address gets it.
     pub async fn vouch_for(&self, account: &str) {
         vouch_as(&self.owner, self.identity.clone(), &self.directory, account).await;
     }

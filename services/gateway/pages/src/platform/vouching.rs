@@ -103,8 +103,9 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, Vouching { vouched, skipped, ..content }))
 }
 
-/// `POST /platform/directories/{id}/vouching?bound=&page_token=`: vouches for the ticked accounts, and leads back to
-/// the same page (303).
+/// `POST /platform/directories/{id}/vouching?bound=&page_token=`: vouches for the ticked accounts.
+///
+/// It redirects to the page that the person came from.
 pub(super) async fn vouch(
     State(gateway): State<Gateway>,
     Path(directory_id): Path<String>,

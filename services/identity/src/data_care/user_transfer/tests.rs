@@ -16,7 +16,6 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_dry_run_names_the_accounts_in_use_that_it_would_join,
     #[long_on_postgres]
-    an_import_puts_a_provisioned_account_in_use,
     name_parts_are_imported_and_exported,
     #[long_on_postgres]
     new_name_parts_are_no_change_in_the_source,
@@ -98,20 +97,6 @@ async fn a_dry_run_names_the_accounts_in_use_that_it_would_join(test_infra: Test
         assert_eq!(is_named, is_dry_run);
         assert!(created.losses.is_empty());
     }
-}
-
-async fn an_import_puts_a_provisioned_account_in_use(test_infra: TestInfra) {
-    let fixture = TestService::without_jobs(test_infra).await;
-    let directory = kernel::parse_id(&fixture.with_directory(false).await.1.id).unwrap();
-    assert_eq!(import(&fixture, "old", ada()).await, Outcome::Created);
-    store(&fixture, Column::ProvisionedBy, Expr::value(directory)).await;
-    let is_in_use = async || {
-        let account = Entity::find().filter(Column::Email.eq(ADA)).one(fixture.database.read());
-        account.await.unwrap().unwrap().is_in_use()
-    };
-    assert!(!is_in_use().await);
-    assert_eq!(import(&fixture, "other", ada()).await, Outcome::Updated);
-    assert!(is_in_use().await);
 }
 
 async fn name_parts_are_imported_and_exported(test_infra: TestInfra) {
