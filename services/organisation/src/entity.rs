@@ -49,6 +49,7 @@ mod invitations {
 }
 
 mod members {
+    pub(crate) mod former_mailbox;
     pub(crate) mod former_subject;
     pub(crate) mod lapsed_membership;
     pub(crate) mod last_name;

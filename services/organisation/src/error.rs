@@ -208,6 +208,8 @@ pub(crate) enum Error {
     ImportFileUnusable { problem: &'static str },
     #[error("the organisation has 50 imports; delete one first")]
     TooManyImports,
+    #[error("the organisation was moved after the upload; upload the file again")]
+    OrganisationMoved,
     #[error("there is no such join link")]
     JoinLinkNotFound,
     #[error("the join link has ended; use a new link, or a personal invitation")]

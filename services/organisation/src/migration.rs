@@ -38,7 +38,11 @@ pub const TABLES: Tables = Tables {
             ..Step::new(5, include_str!("migration/format_5.sql"))
         },
         Step::new(6, include_str!("migration/format_6.sql")),
-        Step::new(7, include_str!("migration/format_7.sql")),
+        Step {
+            postgres: include_str!("migration/format_7_postgres.sql"),
+            sqlite: include_str!("migration/format_7_sqlite.sql"),
+            ..Step::new(7, include_str!("migration/format_7.sql"))
+        },
     ],
     conversions: &[(7, keep_days::convert)],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),

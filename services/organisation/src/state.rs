@@ -32,6 +32,8 @@ pub(crate) struct Organisations {
     pub wrong_keys: service::WrongKeys,
     pub link_key: SealKey,
     pub join_link_key: SealKey,
+    /// Hashes former mailboxes. It outlives a rotation of the secret key.
+    pub mailbox_key: SealKey,
     pub callback_key: SealKey,
     pub cursor_key: SealKey,
     /// The second in which the upgrade gate was last asked, and whether it blocked opaque cursors.
@@ -71,7 +73,10 @@ pub(crate) struct Organisations {
 }
 
 impl Organisations {
-    pub(crate) fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+    pub(crate) async fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+        let secret = infra.seal_key("mailboxes");
+        let now = infra.clock.now();
+        let lasting = db::lasting_key::load(database.write(), "mailbox_keys", &secret, now).await?;
         Ok(Self {
             database,
             clock: infra.clock.clone(),
@@ -80,6 +85,7 @@ impl Organisations {
             wrong_keys: infra.wrong_keys.clone(),
             link_key: infra.seal_key("invitation-link"),
             join_link_key: infra.seal_key("join-link"),
+            mailbox_key: SealKey::derive(&lasting, "mailbox"),
             callback_key: infra.seal_key("callback"),
             cursor_key: infra.seal_key("feed-cursor"),
             cursor_gate: Arc::default(),

@@ -23,7 +23,7 @@ use api::{
     operations::v1::purge_service_server::PurgeServiceServer,
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
-use kernel::{Clock, Duration, Strength, Time, Uuid};
+use kernel::{AuditAction, Clock, Duration, Strength, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Connection, Served, TestInfra, eventually};
@@ -117,7 +117,7 @@ impl TestService {
     pub(crate) async fn halt(&mut self) {
         self.served.halt().await;
         let database = self.test_infra.infra.database("organisation").await.unwrap();
-        self.service = Organisations::new(&self.test_infra.infra, database).unwrap();
+        self.service = Organisations::new(&self.test_infra.infra, database).await.unwrap();
     }
 
     /// Stops the service and starts it again after this time.
@@ -329,10 +329,18 @@ impl TestService {
         answer.unwrap().into_inner().invitation.unwrap().id
     }
 
+    /// Stores the name and the address in the copy of an account, as they are at this time.
+    pub(crate) async fn remember(&self, id: Uuid, email: &str, name: &str, as_of: Time) {
+        let change = self.service.begin_as_usher(AuditAction::UsersUpdate).await.unwrap();
+        let _ =
+            people::remember(&change, id, email, &whole_name(name), as_of, as_of).await.unwrap();
+        change.commit_as_usher().await.unwrap();
+    }
+
     /// Makes an account a member with these roles. No rules are checked.
     pub(crate) async fn grant(&self, who: &Account, organisation: Uuid, roles: &[&str]) {
         let service = &self.service;
-        let tx = service.database.begin().await.unwrap();
+        let tx = service.begin_as_usher(AuditAction::MembersCreate).await.unwrap();
         let keys: Vec<_> = roles.iter().map(|key| RoleKey::parse(key).unwrap()).collect();
         let among = role::assignable_at(organisation);
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
@@ -345,7 +353,7 @@ impl TestService {
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
             .await
             .unwrap();
-        tx.commit().await.unwrap();
+        tx.commit_as_usher().await.unwrap();
     }
 
     /// Returns the service's answer to a permission check.
@@ -385,7 +393,7 @@ pub(crate) async fn add_unchecked(
 /// Starts the service, and returns it with its state. Both share one pool of database connections.
 async fn start(test_infra: &TestInfra) -> (Organisations, Served) {
     let database = test_infra.infra.database("organisation").await.unwrap();
-    let service = Organisations::new(&test_infra.infra, database).unwrap();
+    let service = Organisations::new(&test_infra.infra, database).await.unwrap();
     let served = test_infra.serve(crate::module(&test_infra.infra, service.clone())).await;
     (service, served)
 }

@@ -67,7 +67,10 @@ pub(crate) async fn list(
                 && call.grantor(&rights, call.subject).require(&access).is_ok(),
             default_role_applies_below: default
                 .is_some_and(|it| applies_below::is_passed_down(it, &row.application, id)),
-            needs_role: !application::admits_invitee(Some(&row.application), false),
+            needs_role: !application::admits_invitee(
+                Some(&row.application),
+                row.application.assign_on_invite,
+            ),
         });
         let key = default.map(|it| it.key.clone()).unwrap_or_default();
         let is_manager = rights.allow_from(row.distance, Permission::ApplicationsManage);

@@ -124,7 +124,7 @@ mod tests {
         entity::{audit_record, invitation_word},
         invitations::tests::{get, revoke},
         shared_rules::people,
-        testing::{Account, Replica, TestService, reason, whole_name},
+        testing::{Account, Replica, TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -346,16 +346,7 @@ mod tests {
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
-        let _ = people::remember(
-            database,
-            ada.id,
-            "ada@example.com",
-            &whole_name("Ada L"),
-            later,
-            later,
-        )
-        .await
-        .unwrap();
+        fixture.remember(ada.id, "ada@example.com", "Ada L", later).await;
         let _ =
             people::suspend(database, ada.id, false, now + hour * 2, now + hour * 2).await.unwrap();
         assert!(fixture.allows(&ada, &root, "members.read").await);

@@ -27,7 +27,7 @@ pub struct AfterRestore(Organisations);
 impl AfterRestore {
     /// Connects to the database.
     pub async fn open(infra: &Infra) -> anyhow::Result<Self> {
-        Ok(Self(Organisations::new(infra, infra.tables(&TABLES).await?)?))
+        Ok(Self(Organisations::new(infra, infra.tables(&TABLES).await?).await?))
     }
 
     /// Returns the number of invitations whose email is queued.

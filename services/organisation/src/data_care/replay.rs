@@ -58,7 +58,7 @@ impl Replay {
         records: &mut dyn Iterator<Item = anyhow::Result<AuditRecord>>,
         is_dry_run: bool,
     ) -> anyhow::Result<Self> {
-        let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+        let service = Organisations::new(infra, infra.tables(&TABLES).await?).await?;
         let export = Export::read(service.database.read(), records).await?;
         Ok(Self { export, service, is_dry_run, revoked: Default::default() })
     }

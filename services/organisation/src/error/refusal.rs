@@ -89,6 +89,7 @@ impl Error {
             Self::ImportNotReady { .. } => InvitationImportNotReady,
             Self::ImportFileUnusable { .. } => ImportFileUnusable,
             Self::TooManyImports => TooManyImports,
+            Self::OrganisationMoved => OrganisationMoved,
             Self::JoinLinkNotFound => JoinLinkNotFound,
             Self::JoinLinkEnded => JoinLinkEnded,
             Self::JoinLinkFull => JoinLinkFull,

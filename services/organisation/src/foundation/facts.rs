@@ -3,6 +3,7 @@
 //! A change writes its facts in its own transaction. Only the newest fact for a subject, organisation and kind is kept.
 //! Facts name people only by identifier, and outlive retention, erasure and the deletion of a root.
 
+mod departures;
 mod questions;
 mod released;
 #[cfg(test)]
@@ -12,11 +13,12 @@ use kernel::Time;
 use sea_orm::entity::prelude::*;
 
 pub(crate) use self::{
+    departures::{Departures, find_departures},
     questions::{
         email_changed_at, ended_memberships, has_changed_member, has_had_credentials, has_left,
         has_lost_role, has_reduced_access, has_withdrawn_access, import_times, is_api_credential,
-        is_overruled, is_repaired_since, is_used, losses_since, newest_access_webhook,
-        removed_applications, shaped_by, stopped_accounts, was_erased, was_excluded,
+        is_overruled, is_repaired_since, is_used, losses_since, moved_since, newest_access_webhook,
+        removed_applications, shaped_by, stopped_accounts, was_erased, withdrawals,
     },
     released::{keep_access_losses, was_corrected},
 };
@@ -43,6 +45,10 @@ pub(crate) enum Kind<'a> {
     MemberLeft,
     /// The membership has ended, for any reason.
     MembershipEnded,
+    /// The membership has ended by a move, and nobody had suspended or removed the member there before.
+    MemberMoved,
+    /// The subject's invitation was revoked.
+    InvitationRevoked,
     /// The member has lost the organisation's role with this key, but not their membership.
     RoleLost(&'a str),
     /// The membership has got an end, or an earlier one.
@@ -70,6 +76,7 @@ pub(crate) enum Kind<'a> {
     UserRepaired,
     UserErased,
     ApplicationRemoved,
+    OrganisationMoved,
     /// An application, an organisation or a service account has had the identifier.
     IdUsed,
 }
@@ -87,6 +94,8 @@ impl<'a> Kind<'a> {
             Self::MemberExcluded => "member_excluded".to_owned(),
             Self::MemberLeft => "member_left".to_owned(),
             Self::MembershipEnded => "membership_ended".to_owned(),
+            Self::MemberMoved => "member_moved".to_owned(),
+            Self::InvitationRevoked => "invitation_revoked".to_owned(),
             Self::RoleLost(key) => format!("role_lost:{}", key.to_ascii_lowercase()),
             Self::TimeLost => "time_lost".to_owned(),
             Self::AccessWithdrawn(application) => format!("access_withdrawn:{application}"),
@@ -102,6 +111,7 @@ impl<'a> Kind<'a> {
             Self::UserRepaired => "user_repaired".to_owned(),
             Self::UserErased => "user_erased".to_owned(),
             Self::ApplicationRemoved => "application_removed".to_owned(),
+            Self::OrganisationMoved => "organisation_moved".to_owned(),
             Self::IdUsed => "id_used".to_owned(),
         }
     }

@@ -46,6 +46,6 @@ pub(crate) use self::{
     difference::{Difference, Effect, MemberKey},
     holding::Holding,
     member::{Member, NewMember},
-    offer::{ResolvedOffer, find_access},
+    offer::ResolvedOffer,
     proofs::{Grant, Grantor, Replacement},
 };

@@ -51,8 +51,10 @@ pub(crate) async fn correct_email(
             .map(api::timestamp),
         ..wrong.clone().into_proto(now)
     };
+    let destinations = &mut Destinations::default();
     let mut draft =
-        Draft::read(service, call, &mut Destinations::default(), &offer, None, "").await?;
+        Draft::read_earlier(service, call, destinations, &offer, None, wrong.default_role())
+            .await?;
     // A deleted role of the organisation must not become the application's role with that key.
     if !draft.offer.roles.iter().all(|key| draft.roles.has_key(key)) {
         return Err(Error::RoleNotFound);
@@ -76,7 +78,7 @@ pub(crate) async fn correct_email(
     if require_revocable(call, locked, change.now)?.version != wrong.version {
         return Err(Error::EtagMismatch);
     }
-    settlement::end(&change, id, Settlement::Corrected).await?;
+    settlement::end(&change, id, Settlement::Replaced).await?;
     let gives_no_access = draft.gives_no_access;
     let created = create_one(service, &change, call, draft, account).await?;
     set_correction(&change, id, created.id).await?;

@@ -64,6 +64,7 @@ pub(super) fn of_obstacle(error: &Error) -> Reason {
         Some(ErrorReason::DomainNotAllowed) => Reason::DomainNotAllowed,
         Some(ErrorReason::MembershipSuspended) => Reason::MembershipSuspended,
         Some(ErrorReason::MembershipOutlastsOffer) => Reason::MembershipOutlastsOffer,
+        Some(ErrorReason::InvitationSuperseded) => Reason::InvitationExpired,
         Some(ErrorReason::JoinLinkFull | ErrorReason::JoinLinkRoleAdministrative) => {
             Reason::JoinLinkUnusable
         }

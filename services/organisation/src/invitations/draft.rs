@@ -1,13 +1,15 @@
-use std::collections::{HashMap, HashSet, hash_map::Entry};
+mod destinations;
+mod one_pending_per_address;
 
 use api::{
     identity::v1::{BatchCreateInvitedUsersRequest, CreateInvitedUserRequest, User},
     organisation::v1::Invitation,
 };
-use db::DbErr;
 use kernel::{DisplayName, Duration, EmailAddress, Fields, Malformed, Time, Uuid, parse_id};
 use service::CallerKind;
 
+use self::destinations::Destination;
+pub(crate) use self::destinations::Destinations;
 use super::{
     invitee::{identity_client, peer_error},
     offer::Offer,
@@ -17,21 +19,13 @@ use crate::{
     Organisations,
     domain::{
         invitation_lifetime::parse_lifetime,
-        invitation_policy::InvitationPolicy,
         permission::Permission,
-        rights::{GrantorKind, Rights},
-        role::{BuiltIn, RoleKey, Roles},
+        rights::GrantorKind,
+        role::{BuiltIn, Roles},
     },
-    entity::{
-        application,
-        invitation::{self, DeliveryState, State},
-        membership, organisation,
-    },
+    entity::invitation::{self, DeliveryState, State},
     error::Error,
-    foundation::{
-        call::Call,
-        grants::{Grantor, ResolvedOffer},
-    },
+    foundation::{call::Call, grants::Grantor},
     shared_rules::offers,
 };
 
@@ -45,8 +39,10 @@ pub(crate) struct Draft {
     display_name: String,
     pub offer: Offer,
     pub roles: Roles,
-    /// The offered roles in the application.
+    /// The roles in the application that the request names.
     pub application_roles: Roles,
+    /// The application's default role, if that is offered instead.
+    pub default_role: Roles,
     /// True if the request named no application, and the organisation's default application was added.
     pub has_default_application: bool,
     /// True if the offer names an application, but accepting it would not let the invitee sign in to that application.
@@ -74,68 +70,6 @@ struct ParsedInvitation {
     life: Option<Duration>,
 }
 
-/// The cache key of an offer: its roles at the organisation, its application, and its roles in that application.
-type OfferKey = (Vec<RoleKey>, Option<Uuid>, Vec<RoleKey>);
-
-/// An organisation that people are invited into: the caller's rights there, and the organisation's invitation policy.
-struct Destination {
-    rights: Rights,
-    policy: InvitationPolicy,
-    /// The policy's default application, if the organisation can use it and it grants a default role to invitees.
-    default_application: Option<Uuid>,
-    /// Caches the results of `Offer::resolve`, which looks up an offer's roles and application in the database.
-    ///
-    /// `resolve` can also change the offer's `application_roles`. So each value includes that list as it was after the
-    /// change, and a cache hit copies the list into the offer.
-    offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
-    /// The email domains that have already passed the policy's check.
-    domains: HashSet<String>,
-}
-
-/// A cache of [`Destination`]s by organisation id, for the invitations of one caller.
-#[derive(Default)]
-pub(crate) struct Destinations(HashMap<Uuid, Destination>);
-
-impl Destinations {
-    /// Returns the caller's rights and the invitation policy at an organisation. Loads them at the first use.
-    async fn of(
-        &mut self,
-        service: &Organisations,
-        call: &Call,
-        organisation: Uuid,
-    ) -> Result<&mut Destination, DbErr> {
-        call.set_organisation(organisation);
-        match self.0.entry(organisation) {
-            Entry::Occupied(known) => Ok(known.into_mut()),
-            Entry::Vacant(new) => {
-                let database = service.database.read();
-                let now = service.clock.now();
-                let (held, chain) =
-                    membership::rights_and_chain(database, call.subject, organisation, now).await?;
-                let rights = match call.is_operator() {
-                    // Usher itself and the provisioning account have rights without a membership.
-                    true => call.rights(database, organisation, now).await?,
-                    // An application that acts for a person can use only some of the rights that the person holds.
-                    false => call.usable(database, held, organisation).await?,
-                };
-                let policy = organisation::invitation_policy_of(chain);
-                let default = match policy.default_application() {
-                    Some(id) => application::find_usable(database, id, organisation).await?,
-                    None => None,
-                };
-                let default = default.filter(|found| found.application.assign_on_invite);
-                Ok(new.insert(Destination {
-                    rights,
-                    policy,
-                    default_application: default.map(|found| found.application.id),
-                    offers: HashMap::new(),
-                    domains: HashSet::new(),
-                }))
-            }
-        }
-    }
-}
-
 impl Draft {
     /// Parses an invitation, and checks that the caller may make its offer. `life` is the lifetime of the link.
     ///
@@ -152,15 +86,46 @@ impl Draft {
         life: Option<prost_types::Duration>,
         prefix: &str,
     ) -> Result<Self, Error> {
+        let parsed = parse_invitation(service, invitation, life, prefix);
+        Self::authorise(service, call, destinations, parsed, prefix).await
+    }
+
+    /// Like [`Self::read`], for an offer that was made earlier. `default_role` is the key of the role that its
+    /// application assigned then, or empty.
+    pub(crate) async fn read_earlier(
+        service: &Organisations,
+        call: &Call,
+        destinations: &mut Destinations,
+        invitation: &Invitation,
+        life: Option<prost_types::Duration>,
+        default_role: &str,
+    ) -> Result<Self, Error> {
+        let mut parsed = parse_invitation(service, invitation, life, "");
+        parsed.offer.default_role = Some(default_role.to_owned());
+        Self::authorise(service, call, destinations, parsed, "").await
+    }
+
+    async fn authorise(
+        service: &Organisations,
+        call: &Call,
+        destinations: &mut Destinations,
+        parsed: ParsedInvitation,
+        prefix: &str,
+    ) -> Result<Self, Error> {
         let ParsedInvitation { mut fields, organisation, email, display_name, mut offer, life } =
-            parse_invitation(service, invitation, life, prefix);
+            parsed;
         let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
         let Destination { rights, policy, offers, domains, .. } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
         call.require_no_other_application(offer.application)?;
         offer.require(policy.required_fields(), &mut fields, prefix);
-        let offer_key = (offer.roles.clone(), offer.application, offer.application_roles.clone());
+        let offer_key = (
+            offer.roles.clone(),
+            offer.application,
+            offer.application_roles.clone(),
+            offer.default_role.clone(),
+        );
         let resolved = match offers.get(&offer_key) {
             Some((known, application_roles)) => {
                 offer.application_roles.clone_from(application_roles);
@@ -193,6 +158,7 @@ impl Draft {
         let refuses_accounts = policy.refuses_accounts();
         Ok(Self {
             application_roles: offer.named_access(&resolved),
+            default_role: offer.default_access(&resolved),
             has_default_application: false,
             join_link: None,
             needs_approval: false,
@@ -264,6 +230,7 @@ impl Draft {
             offer: parsed.offer,
             roles: BuiltIn::Owner.into(),
             application_roles: Roles::default(),
+            default_role: Roles::default(),
             has_default_application: false,
             join_link: None,
             needs_approval: false,
@@ -273,6 +240,19 @@ impl Draft {
             life: service.link_lifetime,
             inviter: (call.subject, call.grantor_kind()),
         })
+    }
+
+    /// Takes the organisation's default application out of the offer again.
+    pub(super) fn drop_default_application(&mut self) {
+        self.offer.application = None;
+        self.default_role = Roles::default();
+        self.has_default_application = false;
+    }
+
+    /// Gives an offer without a last day this one, unless it begins later.
+    pub(super) fn take_last_day(&mut self, end: Option<Time>) {
+        let validity = &mut self.offer.validity;
+        validity.expires_at = validity.expires_at.or(end.filter(|_| end > validity.valid_from));
     }
 
     /// Counts the invitation against the rate limits. Fails if one of them is exceeded.
@@ -335,6 +315,7 @@ impl Draft {
             display_name: self.display_name,
             roles: self.roles.to_string(),
             application_roles: self.application_roles.to_string(),
+            default_application_role: Some(self.default_role.to_string()),
             state: State::Pending,
             inviter_id: self.inviter.0,
             inviter_kind: self.inviter.1.into(),

@@ -96,6 +96,7 @@ pub(crate) async fn apply(
     let mut changed = invitation::Model {
         roles: resolved.roles.to_string(),
         application_roles: application_roles.to_string(),
+        default_application_role: Some(offer.default_access(&resolved).to_string()),
         expires_at: expires_at.unwrap_or(found.expires_at),
         remind_at: expires_at
             .map_or(found.remind_at, |at| service.remind_at(found.join_link_id, now, at)),
@@ -103,7 +104,7 @@ pub(crate) async fn apply(
         updated_at: now,
         ..offer.apply_to(found.clone())
     };
-    join_links::require_no_return(change, &changed, now).await?;
+    join_links::require_to_admit(service, change, &changed, now).await?;
     if found.keeps_inviter(call.subject) {
         if is_orphan(change, found, now).await? || is_orphan(change, &changed, now).await? {
             return Err(Error::SelfInvitation);
@@ -127,7 +128,7 @@ pub(crate) async fn apply(
     let record = Record::of("invitation", id, organisation).invitation(id);
     let paths = Vec::from_iter(mask.iter().map(String::as_str));
     let record = record.detail(AuditDetail::Changed(Mask::of(&paths)));
-    change.record(invitations::with_offer(record, &changed)).await?;
+    change.record(invitations::with_changes(record, found, &changed)).await?;
     Ok(changed)
 }
 
@@ -147,6 +148,10 @@ async fn read_offer(
     // Roles belong to one application: an offer of its `admin` must not become one of another application's `admin`.
     if offer.application != found.application_id && !names("application_roles") {
         offer.application_roles.clear();
+    }
+    // Only another choice of the application or its roles gets today's default.
+    if offer.application != found.application_id || !found.application_roles.is_empty() {
+        offer.default_role = None;
     }
     offer.check(fields, "invitation.");
     // An invitation from before the rule can still be changed in other ways.

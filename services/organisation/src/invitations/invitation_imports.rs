@@ -1,5 +1,6 @@
 //! Imports: many people are invited from one file, in the background.
 
+mod as_previewed;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod expire;
@@ -14,12 +15,12 @@ pub(crate) mod run;
 pub(crate) mod start;
 pub(crate) mod stop;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 use api::organisation::v1::InvitationImport;
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
 use prost::Message as _;
-use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
+use sea_orm::{DbErr, EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
     Organisations,
@@ -72,6 +73,14 @@ async fn visible(
     // A suspension may pause the action.
     rights.require(Permission::InvitationsCreate)?;
     Ok(found)
+}
+
+/// Returns a call in the name of the inviter. `None` if the account was erased.
+async fn call_of_inviter(service: &Organisations, import: &Model) -> Result<Option<Call>, DbErr> {
+    let Model { inviter_id, inviter_kind, .. } = *import;
+    let action = AuditAction::InvitationsImport;
+    Call::of_inviter(service.database.read(), inviter_id, inviter_kind, action, service.clock.now())
+        .await
 }
 
 /// Converts an import to its protobuf form, with the name of its inviter, its notices and the roles that it will give.

@@ -18,10 +18,10 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        invitation, last_name,
+        invitation, last_name, role,
     },
     error::Error,
-    foundation::grants::{ResolvedOffer, find_access},
+    foundation::grants::ResolvedOffer,
     members::memberships::validity_fields::{AFTER_BEGINNING, read_moment},
     outbound::webhooks::url_syntax::CallbackUrl,
 };
@@ -42,8 +42,11 @@ pub(crate) struct Offer {
     pub attributes: Attributes,
     pub phone: String,
     pub application: Option<Uuid>,
-    /// The roles offered in the application. If empty, the application decides.
+    /// The roles offered in the application. If empty, `default_role` is offered.
     pub application_roles: Vec<RoleKey>,
+    /// The key of the application's default role if the offer was made earlier, or empty if it has none.
+    /// With `None`, the offer gets the role that the application assigns now.
+    pub default_role: Option<String>,
     /// False if `application_roles` are those of the stored invitation.
     pub has_requested_application_roles: bool,
     pub locale: String,
@@ -62,6 +65,7 @@ impl Offer {
         Self {
             roles: RoleKey::parse_stored(&row.roles),
             application_roles: RoleKey::parse_stored(&row.application_roles),
+            default_role: Some(row.default_role().to_owned()),
             has_requested_application_roles: false,
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
@@ -213,6 +217,11 @@ impl Offer {
         if self.application_roles.is_empty() { Roles::default() } else { resolved.access.clone() }
     }
 
+    /// Returns the role in the application that the offer has only by default, if there is one.
+    pub(crate) fn default_access(&self, resolved: &ResolvedOffer) -> Roles {
+        if self.application_roles.is_empty() { resolved.access.clone() } else { Roles::default() }
+    }
+
     /// Returns the invitation with the fields of this offer. Its roles stay as they are.
     pub(crate) fn apply_to(self, row: invitation::Model) -> invitation::Model {
         // If the display name was derived from first and last name, derive it again.
@@ -274,11 +283,33 @@ impl Offer {
             let expected = Malformed("an application that the organisation can use");
             fields.reject(format!("{prefix}application_id"), expected);
         }
-        let field = format!("{prefix}application_roles");
-        let access =
-            find_access(connection, application.as_ref(), &field, &self.application_roles).await?;
-        let access = access.map_err(|unknown| fields.append(unknown)).unwrap_or_default();
+        let mut access = Roles::default();
+        if let Some(usable) = &application {
+            let field = format!("{prefix}application_roles");
+            match self.find_access(connection, &usable.application, &field).await? {
+                Ok(found) => access = found,
+                Err(unknown) => fields.append(unknown),
+            }
+        }
         Ok(ResolvedOffer { roles, application, access })
+    }
+
+    /// Returns the roles that the invitee gets in the application. Each unknown key is a violation of `field`.
+    async fn find_access(
+        &self,
+        connection: &db::Connection,
+        application: &application::Model,
+        field: &str,
+    ) -> Result<Result<Roles, Fields>, DbErr> {
+        let keys = match &self.default_role {
+            _ if !self.application_roles.is_empty() => self.application_roles.clone(),
+            Some(stored) => RoleKey::parse_stored(stored),
+            None if application.assign_on_invite => {
+                return role::by_id(connection, [application.default_role_id]).await.map(Ok);
+            }
+            None => Vec::new(),
+        };
+        role::find(connection, role::of_application(application.id), field, &keys).await
     }
 
     /// Checks the URLs of the application: it must have a redirect URL, and the callback's host must be

@@ -34,6 +34,8 @@ pub(crate) struct Row {
     call: Call,
     invitation: Invitation,
     life: Option<prost_types::Duration>,
+    /// The defaults that an earlier check has found, or else those that [`check`] finds.
+    pub defaults: Option<Defaults>,
     /// What the row offers. Empty until the row is parsed.
     pub offer: PendingInvitation,
     /// The invitation's id, which is empty in a dry run. Or the error that refuses the row.
@@ -48,6 +50,15 @@ pub(crate) struct Row {
     is_checked_later: bool,
     gives_no_access: bool,
     has_default_application: bool,
+}
+
+/// The parts of a row's offer that come from the settings.
+#[derive(Clone, Default)]
+pub(crate) struct Defaults {
+    /// The organisation's default application, if the row gets it.
+    pub application: Option<Uuid>,
+    /// The key of the role that the application assigns, or empty.
+    pub application_role: String,
 }
 
 /// The invitations that a dry run would create, by organisation and address.
@@ -68,10 +79,7 @@ pub(crate) async fn check(
     let (mut indices, mut drafts) = (Vec::new(), Vec::new());
     let mut destinations = Destinations::default();
     for (index, row) in rows.iter_mut().enumerate() {
-        let Row { call, invitation, life, .. } = row;
-        match Draft::read_with_default(service, call, &mut destinations, invitation, *life, "")
-            .await
-        {
+        match row.read(service, &mut destinations).await {
             Ok(mut draft) => {
                 draft.is_bulk = true;
                 row.offer = draft.pending();
@@ -205,6 +213,7 @@ impl Row {
             call: call.for_row(),
             invitation,
             life,
+            defaults: None,
             offer,
             outcome,
             wrong_field: String::new(),
@@ -214,6 +223,38 @@ impl Row {
             gives_no_access: false,
             has_default_application: false,
         }
+    }
+
+    /// Checks the row's offer, and notes its defaults. Those that it has already stay.
+    pub(crate) async fn read(
+        &mut self,
+        service: &Organisations,
+        destinations: &mut Destinations,
+    ) -> Result<Draft, Error> {
+        let Self { call, invitation, life, .. } = self;
+        let Some(Defaults { application, application_role }) = &self.defaults else {
+            let draft =
+                Draft::read_with_default(service, call, destinations, invitation, *life, "")
+                    .await?;
+            self.defaults = Some(Defaults {
+                application: draft.offer.application.filter(|_| draft.has_default_application),
+                application_role: draft.default_role.to_string(),
+            });
+            return Ok(draft);
+        };
+        if let Some(id) = application {
+            invitation.application_id = id.to_string();
+        }
+        let mut draft =
+            Draft::read_earlier(service, call, destinations, invitation, *life, application_role)
+                .await?;
+        draft.has_default_application = application.is_some();
+        Ok(draft)
+    }
+
+    /// Gives the row an outcome other than the one that [`check`] has found.
+    pub(crate) fn refuse(&mut self, error: Error) {
+        self.outcome = Err(error);
     }
 
     /// Returns how long to wait, if the inviter or the organisation has sent too many invitations.

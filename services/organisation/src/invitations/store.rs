@@ -1,6 +1,6 @@
 //! Stores drafts as invitations: one, or many in one transaction.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use api::identity::v1::{User, UserStatus};
 use kernel::{Uuid, parse_id};
@@ -10,7 +10,7 @@ use service::batch;
 use super::draft::Draft;
 use crate::{
     Organisations,
-    entity::{application_access, invitation, membership, queued_mail},
+    entity::{application_access, invitation, membership, organisation, queued_mail},
     error::Error,
     foundation::{
         audit::{
@@ -19,7 +19,7 @@ use crate::{
         },
         call::Call,
         change::Change,
-        writers,
+        facts, writers,
     },
     outbound::mail_queue,
     shared_rules::{consequences::settlement, people},
@@ -41,7 +41,7 @@ struct NewInvitation<'a> {
 ///
 /// Each invitation gets the event `organisation.invitation.created.v1`. The [`mail_queue`] decides when to publish it.
 ///
-/// The number of queries does not grow with the number of drafts, unless old invitations must be marked as expired.
+/// The number of queries does not grow with the number of drafts, unless earlier invitations must end.
 pub(crate) async fn create_all(
     service: &Organisations,
     change: &Change<'_>,
@@ -53,28 +53,35 @@ pub(crate) async fn create_all(
     let refused: HashSet<_> =
         outcomes.iter().flatten().filter(|new| new.is_refused).map(|new| new.row.id).collect();
     // An old invitation that is past its expiry, but still stored as pending, blocks a new one to the same address.
-    // `expire_due` removes that obstacle by marking the old invitation as expired.
+    // So does one from a join link. `make_way` ends those.
     let mut inserted = HashSet::new();
     if rows.len() == 1 {
-        // The obstacle is rare, so try a single row without `expire_due` first.
+        // The obstacle is rare, so try a single row without `make_way` first.
         inserted = writers::invitations::insert(change, &rows, refused.clone()).await?;
     }
     if inserted.is_empty() {
         // Either the single row was blocked, or there are several rows. Several rows are always inserted in one
         // statement, sorted by organisation and address, so that two transactions cannot deadlock.
-        settlement::expire_due(change, &recipients).await?;
+        let new = Vec::from_iter(rows.iter().copied().filter(|row| !refused.contains(&row.id)));
+        settlement::make_way(change, &new).await?;
         inserted = writers::invitations::insert(change, &rows, refused).await?;
     }
     // A row that is still not inserted conflicts with an invitation that really is pending.
     if inserted.len() < rows.len() {
         let pending = invitation::find_all_pending(change, &recipients, change.now).await?;
         for outcome in &mut outcomes {
-            if let Ok(NewInvitation { row, .. }) = outcome
+            if let Ok(NewInvitation { row, is_refused, .. }) = outcome
                 && !inserted.contains(&row.id)
             {
                 let recipient = (row.organisation_id, row.email.clone());
-                let pending = pending.get(&recipient).cloned().unwrap_or_default();
-                *outcome = Err(Error::InvitationPending(pending));
+                match pending.get(&recipient) {
+                    // Only an invitation that would have made way is there. The policy refuses this row below.
+                    None if *is_refused => {}
+                    pending => {
+                        *outcome =
+                            Err(Error::InvitationPending(pending.cloned().unwrap_or_default()));
+                    }
+                }
             }
         }
     }
@@ -98,12 +105,15 @@ pub(crate) async fn create_one(
 
 /// Builds the rows of the invitations. Refuses invitees who already have everything that is offered.
 ///
+/// An offer without a last day takes that of the invitee's membership. Otherwise an acceptance after that day would make
+/// them a member for good.
+///
 /// An account with status `invited` does not count as an existing account, because an invitation created it. A
 /// suspended account is treated like an active one, so that the inviter does not learn about the suspension.
 async fn build<'a>(
     service: &Organisations,
     change: &Change<'_>,
-    wanted: Vec<(&'a Call, Draft, User)>,
+    mut wanted: Vec<(&'a Call, Draft, User)>,
 ) -> Result<Vec<Result<NewInvitation<'a>, Error>>, Error> {
     let mut pairs = Vec::with_capacity(wanted.len());
     let mut enrolled = Vec::new();
@@ -116,6 +126,11 @@ async fn build<'a>(
     }
     let held =
         membership::lock_invitees_and_read_roles(change, &enrolled, &pairs, change.now).await?;
+    for ((_, draft, _), pair) in wanted.iter_mut().zip(&pairs) {
+        draft.take_last_day(held.ends.get(pair).copied());
+    }
+    let invitees = wanted.iter_mut().zip(&pairs).map(|((_, draft, _), pair)| (pair.0, draft));
+    leave_out_withdrawn(change, invitees.collect()).await?;
     let invitee_access = wanted
         .iter()
         .zip(&pairs)
@@ -136,7 +151,7 @@ async fn build<'a>(
         // is exempt: the mailbox may belong to another person, who is not a member yet.
         if !account.email_unverified
             && draft.is_access_held(invitee, &access)
-            && draft.roles.are_among(held.get(&pair))
+            && draft.roles.are_among(held.roles.get(&pair))
         {
             return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(invitee) });
         }
@@ -146,6 +161,34 @@ async fn build<'a>(
         Ok(NewInvitation { call, row, root, is_bulk, is_refused })
     };
     Ok(wanted.into_iter().zip(pairs).map(build).collect())
+}
+
+/// Takes the default application out of the drafts of invitees whose access to it was withdrawn, there or above.
+///
+/// Nobody has chosen that application for this person, so it must not undo a decision about them.
+async fn leave_out_withdrawn(
+    connection: &db::Connection,
+    mut drafts: Vec<(Uuid, &mut Draft)>,
+) -> Result<(), DbErr> {
+    drafts.retain(|(_, draft)| draft.has_default_application);
+    let invitees = Vec::from_iter(drafts.iter().map(|(invitee, _)| *invitee));
+    for id in BTreeSet::from_iter(drafts.iter().filter_map(|(_, draft)| draft.offer.application)) {
+        let withdrawals = facts::withdrawals(connection, &invitees, id).await?;
+        if withdrawals.is_empty() {
+            continue;
+        }
+        let places = drafts.iter().map(|(_, draft)| draft.organisation);
+        let chains = organisation::chains(connection, Vec::from_iter(places)).await?;
+        for (invitee, draft) in &mut drafts {
+            let mut chain = chains.get(&draft.organisation).into_iter().flatten();
+            if draft.offer.application == Some(id)
+                && chain.any(|place| withdrawals.contains(&(*invitee, place.id)))
+            {
+                draft.drop_default_application();
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Deletes the new rows that are marked `is_refused`, and sets their outcome to [`Error::AccountExists`].

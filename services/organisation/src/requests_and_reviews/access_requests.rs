@@ -115,5 +115,5 @@ pub(crate) async fn find_visible_to(
         true => Permission::OrganisationsRead,
         false => Permission::RequestsRead,
     };
-    Ok(rights.allow(needed).then_some(found))
+    Ok(rights.for_action(call.action).allow(needed).then_some(found))
 }

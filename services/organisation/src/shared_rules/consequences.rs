@@ -42,6 +42,7 @@ pub(crate) mod deferred;
 pub(crate) mod endings;
 pub(crate) mod erasure;
 pub(crate) mod inheritance;
+mod losses;
 mod new_facts;
 mod reports;
 pub(crate) mod requests;
@@ -61,12 +62,13 @@ use service::Event;
 
 pub(crate) use self::{accounts::AccountEffect, reports::action_of};
 use self::{
+    losses::{end_outlasting, find_invited_with_new_dates, take_losses},
     reports::{announce, records, report},
     settlement::Offered,
     waiting::Loss,
 };
 use crate::{
-    domain::{role::Roles, validity::Validity},
+    domain::role::Roles,
     entity::{
         access_request, ancestor, application,
         invitation::{self, Column as Invitation, State},
@@ -90,10 +92,10 @@ pub(crate) enum Cause<'a> {
     Addition { mail: Option<MembershipMailDue>, offered: Offered, is_move: bool },
     /// A caller restores or resumes a member, or grants them access.
     Grant(Offered),
-    /// A caller updates these fields of a membership, which then has this validity.
-    Update(&'a Mask, Validity, Offered),
+    /// A caller updates these fields of a membership.
+    Update(&'a Mask, Offered),
     /// This invitation was accepted, and needs no further approval.
-    Invitation(Uuid, Offered),
+    Invitation(&'a invitation::Model, Offered),
     /// This access request was approved.
     Approval(Uuid, Offered),
     /// The groups of a member give other roles than before.
@@ -103,6 +105,8 @@ pub(crate) enum Cause<'a> {
     Import(&'a [Record], &'a [(Uuid, AccountEffect)]),
     /// Another role takes the place of a deleted one. That makes these pending requests duplicates of others.
     Replacement { old: &'a role::Model, duplicates: Vec<access_request::Model> },
+    /// One batch of the holders of this role gets another one, before the role is deleted.
+    Exchange(&'a role::Model),
     /// An organisation's role takes the place of one with the same key.
     Redefinition,
     /// The directory of the selected people is deleted, so their roles count as granted directly.
@@ -183,7 +187,7 @@ async fn derive(
         Cause::TakeOver => {}
         Cause::Addition { offered, .. }
         | Cause::Grant(offered)
-        | Cause::Update(_, _, offered)
+        | Cause::Update(_, offered)
         | Cause::Invitation(_, offered)
         | Cause::Approval(_, offered) => {
             // An invitation or an approval only adds roles.
@@ -193,6 +197,9 @@ async fn derive(
             report(change, difference, cause).await?;
             let has_joined = matches!(difference.0[..], [(_, Effect::Created { .. }), ..]);
             offered.settle(change, has_joined).await?;
+            if matches!(cause, Cause::Addition { .. }) {
+                end_outlasting(change, members.iter().copied().collect()).await?;
+            }
             for member in members {
                 if let Cause::Addition { mail: Some(mail), .. } = cause {
                     let event = Event::required(api::events::MEMBERSHIP_MAIL, member.0, mail);
@@ -213,12 +220,21 @@ async fn derive(
         Cause::Import(accounts, effects) => {
             new_facts::write(change, difference, cause).await?;
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
+            end_outlasting(change, find_invited_with_new_dates(change, difference).await?).await?;
             let key = [Invitation::InviteeId, Invitation::OrganisationId];
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
             let gains = effects.iter().filter(|(_, effect)| *effect == AccountEffect::Gain);
             deferred::queue_invitees(change, gains.map(|(user, _)| *user).collect()).await?;
         }
+        // The call may end before its last batch, so each one is reported.
+        Cause::Exchange(old) => {
+            change.record_each(records(difference, cause)).await?;
+            if old.is_application_role {
+                webhooks::access::about_application(change, old.owner_id).await?;
+            }
+        }
         Cause::Replacement { old, duplicates } => {
+            change.record_each(records(difference, cause)).await?;
             requests::withdraw_each(change, duplicates, AuditReason::RoleDeleted).await?;
             let may_offer_it = match old.is_application_role {
                 true => Invitation::ApplicationId.eq(old.owner_id),
@@ -245,8 +261,7 @@ async fn derive(
             report(change, difference, cause).await?;
             // Roles that only waited need a record too, so that a replay after a restore takes them again.
             if members.is_empty() && !roles.is_empty() {
-                let effect = Effect::AccessWithdrawn(*application);
-                change.record(reports::record(*member, &effect, cause)).await?;
+                change.record(reports::withdrawal(*member, *application, roles)).await?;
             }
         }
         Cause::Founding | Cause::BindingLeft(_) => {
@@ -277,9 +292,9 @@ async fn derive(
                 change.record_as_usher(kernel::AuditAction::MembersEnd, record).await?;
             }
         }
-        // The one record about the organisation or the application stands for all members.
         Cause::Move(is_lost) => {
             announce(change, difference, cause).await?;
+            change.record_each(records(difference, cause)).await?;
             requests::withdraw(change, is_lost.clone(), AuditReason::OrganisationMoved).await?;
         }
         // The call may end before its last batch, so each one is reported.
@@ -289,33 +304,11 @@ async fn derive(
             change.record(record.action(kernel::AuditAction::ApplicationsUpdate)).await?;
             webhooks::access::about_application(change, *id).await?;
         }
+        // The one record about the application stands for all members.
         Cause::ApplicationRemoval(application) => {
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);
             requests::withdraw(change, is_for_it, AuditReason::ApplicationRemoved).await?;
             webhooks::access::about_removal(change, application).await?;
-        }
-    }
-    Ok(())
-}
-
-/// Takes what a demotion or an earlier end has cost the member from all that waits for them.
-async fn take_losses(change: &Change<'_>, difference: &Difference) -> Result<(), DbErr> {
-    for (member, effect) in &difference.0 {
-        let loss = match effect {
-            Effect::Updated { before, roles, earlier_end } => {
-                if let Some(end) = *earlier_end {
-                    endings::end_pending_after(change, *member, end).await?;
-                    removal::delete_moves_to(change, *member).await?;
-                }
-                Loss::between(change, *member, before, roles).await?
-            }
-            Effect::AccessGranted { lost, is_demotion: true, .. } => {
-                Some(Loss::ApplicationRoles(lost))
-            }
-            _ => None,
-        };
-        if let Some(loss) = loss {
-            waiting::take(change, *member, &loss).await?;
         }
     }
     Ok(())

@@ -4,7 +4,7 @@ pub(crate) mod invited;
 pub(crate) mod revision;
 pub(crate) mod sign_in;
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use kernel::{PersonName, Time, fold};
 use sea_orm::{
@@ -16,8 +16,11 @@ use sea_orm::{
 use service::{Caller, CallerKind};
 
 use crate::{
-    entity::person::{self, ActiveModel, Column, Entity, WORDS},
-    foundation::{change::Change, grants::bookkeeping},
+    entity::{
+        former_mailbox, membership,
+        person::{self, ActiveModel, Column, Entity, WORDS},
+    },
+    foundation::{change::Change, facts, grants::bookkeeping},
     shared_rules::consequences::AccountEffect,
 };
 
@@ -59,6 +62,9 @@ pub(crate) async fn remember_callers(
                     given_name: caller.given_name.clone(),
                     family_name: caller.family_name.clone(),
                 };
+                if let Some(copy) = copy {
+                    remember_mailbox(change, copy, email.as_str()).await?;
+                }
                 if store_name(change, id, email.as_str(), &name, as_of, change.now).await?
                     && copy.is_some()
                 {
@@ -102,20 +108,43 @@ pub(crate) async fn suspend(
 /// If they have not changed, it writes nothing, so that transactions of the same person do not wait for each
 /// other. What is older than the copy is ignored.
 pub(crate) async fn remember(
-    tx: &db::Connection,
+    change: &Change<'_>,
     user_id: Uuid,
     email: &str,
     name: &PersonName,
     as_of: Time,
     now: Time,
 ) -> Result<AccountEffect, DbErr> {
-    let known = Entity::find_by_id(user_id).one(tx).await?;
+    let known = Entity::find_by_id(user_id).one(change.connection()).await?;
     if known.as_ref().is_some_and(|it| it.as_of > as_of || it.has(email, name)) {
         return Ok(AccountEffect::None);
     }
-    let is_stored = store_name(tx, user_id, email, name, as_of, now).await?;
+    if let Some(copy) = &known {
+        remember_mailbox(change, copy, email).await?;
+    }
+    let is_stored = store_name(change, user_id, email, name, as_of, now).await?;
     // No application knows a person who had no copy.
     Ok(if is_stored && known.is_some() { AccountEffect::Claims } else { AccountEffect::None })
+}
+
+/// Remembers the address of a copy that gets another one, or is erased, wherever the person is or was a member.
+///
+/// Otherwise they could use a join link with that address again, as a new person.
+async fn remember_mailbox(
+    change: &Change<'_>,
+    copy: &person::Model,
+    new_email: &str,
+) -> Result<(), DbErr> {
+    // An unverified address may never have been theirs.
+    if copy.email == new_email || copy.email.is_empty() || copy.is_email_unverified {
+        return Ok(());
+    }
+    let id = copy.user_id;
+    let present = membership::Entity::find().filter(membership::Column::SubjectId.eq(id));
+    let present = present.all(change.connection()).await?;
+    let former = facts::find_departures(change, &[id]).await?.into_keys().map(|(_, place)| place);
+    let places = BTreeSet::from_iter(present.iter().map(|it| it.organisation_id).chain(former));
+    former_mailbox::remember(change, &change.service.mailbox_key, &copy.email, id, places).await
 }
 
 /// Returns false if another call has stored a later copy meanwhile.

@@ -18,20 +18,17 @@ pub(super) fn offering(application: Uuid, application_roles: Vec<String>) -> Edi
     }
 }
 
-/// Converts an invitation to the access that it offers. `assigned` is the key of the role that an invitation gives if
-/// it names none, or empty.
-pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationAccess {
+/// Converts an invitation to the access that it offers.
+pub(super) fn to_access(offer: Model, now: Time) -> ApplicationAccess {
     let state = match offer.state_at(now) {
         State::Pending => ApplicationAccessState::Invited,
         _ => ApplicationAccessState::Expired,
     };
-    let roles =
-        if offer.application_roles.is_empty() { assigned } else { &offer.application_roles };
     ApplicationAccess {
         application_id: offer.application_id.unwrap_or_default().to_string(),
         organisation_id: offer.organisation_id.to_string(),
         user_id: offer.invitee_id.to_string(),
-        roles: roles.split_whitespace().map(str::to_owned).collect(),
+        roles: offer.offered_application_roles().split_whitespace().map(str::to_owned).collect(),
         email: offer.email,
         display_name: offer.display_name,
         created_at: Some(api::timestamp(offer.created_at)),

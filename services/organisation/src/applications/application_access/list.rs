@@ -176,15 +176,10 @@ impl People<'_> {
             (place(&it.search_name, it.id), Row::Member(key, it))
         });
         let mut rows = Vec::from_iter(rows);
-        let mut assigned = String::new();
         if include_invited {
             let by_name = page.key().map(|_| Invitation::SearchName);
             let offers =
                 page.apply(self.invited(), by_name, Invitation::Id).all(connection).await?;
-            if self.application.assign_on_invite && !offers.is_empty() {
-                assigned =
-                    role::by_id(connection, [self.application.default_role_id]).await?.to_string();
-            }
             for it in offers {
                 rows.push((place(&it.search_name, it.id), Row::Invited(Box::new(it))));
             }
@@ -230,7 +225,7 @@ impl People<'_> {
                 Some(ApplicationAccess {
                     invitation_diagnosis: invitation.diagnosis,
                     may_reissue: invitation.may_reissue,
-                    ..invited::to_access(*offer, &assigned, now)
+                    ..invited::to_access(*offer, now)
                 })
             }
         });
@@ -305,11 +300,8 @@ impl People<'_> {
             )
             .apply_if(self.user, |rows, user| rows.filter(Invitation::InviteeId.eq(user)))
             .apply_if(self.role.as_ref(), |rows, role| {
-                let is_assigned = self.application.assign_on_invite
-                    && self.application.default_role_id == role.id;
                 let is_named = invitation::offers_role(Invitation::ApplicationRoles, &role.key);
-                let names_none = is_assigned.then(|| Invitation::ApplicationRoles.eq(""));
-                rows.filter(is_named.add_option(names_none))
+                rows.filter(is_named.add(Invitation::DefaultApplicationRole.eq(&role.key)))
             });
         invitation_word::terms(&self.query).iter().fold(rows, |rows, term| {
             let here = self.is_listed(invitation_word::Column::OrganisationId);

@@ -239,7 +239,8 @@ impl Plan {
             let keeps = |application, keys: &str| {
                 keys.split_whitespace().all(|key| entry.keeps(application, key))
             };
-            !keeps(None, &offer.roles) || !keeps(offer.application_id, &offer.application_roles)
+            !keeps(None, &offer.roles)
+                || !keeps(offer.application_id, offer.offered_application_roles())
         });
         let is_limited = limits(member, organisation).iter().any(|it| self.standing(it).is_some());
         has_lost || self.is_suspended(member) || is_limited

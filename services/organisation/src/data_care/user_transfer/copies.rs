@@ -12,6 +12,7 @@ use transfer::Account;
 
 use crate::{
     entity::person::{self, Column, Entity, Model, WORDS},
+    foundation::change::Change,
     shared_rules::{consequences::AccountEffect, people},
 };
 
@@ -23,13 +24,13 @@ pub(super) struct Copies {
 }
 
 pub(super) async fn store(
-    tx: &db::Transaction,
+    change: &Change<'_>,
     mut accounts: Vec<&Account>,
     now: Time,
 ) -> Result<Copies, DbErr> {
     // See the lock order in `consequences`.
     accounts.sort_by_key(|account| account.id);
-    let known = person::of(tx, &Vec::from_iter(accounts.iter().map(|it| it.id))).await?;
+    let known = person::of(change, &Vec::from_iter(accounts.iter().map(|it| it.id))).await?;
     let (earlier, new): (Vec<_>, Vec<_>) =
         accounts.into_iter().partition(|it| known.contains_key(&it.id));
 
@@ -37,9 +38,9 @@ pub(super) async fn store(
     for part in new.chunks(ROWS_PER_INSERT / 2) {
         let rows = Vec::from_iter(part.iter().map(|it| row_of(it)));
         let inserted = rows.iter().cloned().map(|it| it.into_active_model()).collect();
-        if db::insert_all(tx, inserted).await? {
+        if db::insert_all(change, inserted).await? {
             let names = Vec::from_iter(part.iter().map(|it| (it.id, it.display_name.as_str())));
-            WORDS.insert(tx, names).await?;
+            WORDS.insert(change, names).await?;
             copies.extend(rows.into_iter().map(|it| (it.user_id, it)));
         } else {
             return Err(DbErr::Custom("an account has changed during the import".to_owned()));
@@ -49,12 +50,16 @@ pub(super) async fn store(
     let mut effects = Vec::new();
     for part in earlier.chunks(ROWS_PER_INSERT) {
         let rows = Entity::find().filter(Column::UserId.is_in(part.iter().map(|it| it.id)));
-        let rows = rows.order_by_asc(Column::UserId).lock(LockType::NoKeyUpdate).all(&**tx).await?;
+        let rows = rows
+            .order_by_asc(Column::UserId)
+            .lock(LockType::NoKeyUpdate)
+            .all(change.connection())
+            .await?;
         copies.extend(rows.into_iter().map(|it| (it.user_id, it)));
         for account in part {
             if copies.get(&account.id).is_some_and(|copy| differs(copy, account)) {
-                effects.push((account.id, follow(tx, account, now).await?));
-                let copy = Entity::find_by_id(account.id).one(&**tx).await?;
+                effects.push((account.id, follow(change, account, now).await?));
+                let copy = Entity::find_by_id(account.id).one(change.connection()).await?;
                 copies.extend(copy.map(|it| (it.user_id, it)));
             }
         }
@@ -68,16 +73,12 @@ fn differs(copy: &Model, account: &Account) -> bool {
         || copy.is_email_unverified != account.is_email_unverified
 }
 
-async fn follow(
-    tx: &db::Transaction,
-    account: &Account,
-    now: Time,
-) -> Result<AccountEffect, DbErr> {
+async fn follow(change: &Change<'_>, account: &Account, now: Time) -> Result<AccountEffect, DbErr> {
     let Account { id, email, is_suspended, is_email_unverified, updated_at, .. } = account;
-    let of_name = people::remember(tx, *id, email, &name_of(account), *updated_at, now).await?;
-    let of_suspension = people::suspend(tx, *id, *is_suspended, *updated_at, now).await?;
+    let of_name = people::remember(change, *id, email, &name_of(account), *updated_at, now).await?;
+    let of_suspension = people::suspend(change, *id, *is_suspended, *updated_at, now).await?;
     let of_verification =
-        people::sign_in::store_verification(tx, *id, *is_email_unverified, *updated_at).await?;
+        people::sign_in::store_verification(change, *id, *is_email_unverified, *updated_at).await?;
     Ok(of_name.max(of_suspension).max(of_verification))
 }
 

@@ -49,7 +49,7 @@ impl Exporter {
         has_credentials: bool,
         root: Option<&str>,
     ) -> anyhow::Result<Self> {
-        let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+        let service = Organisations::new(infra, infra.tables(&TABLES).await?).await?;
         let root = match root {
             Some(reference) => Some(root::find(service.database.read(), reference).await?),
             None => None,

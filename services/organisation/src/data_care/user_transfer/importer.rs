@@ -35,7 +35,7 @@ impl Importer {
     pub async fn open(infra: &Infra, source: &str, is_dry_run: bool) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
         Ok(Self {
-            service: Organisations::new(infra, database)?,
+            service: Organisations::new(infra, database).await?,
             source: source.to_owned(),
             is_dry_run,
             planned: Catalogue::default(),

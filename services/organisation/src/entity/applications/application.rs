@@ -261,8 +261,8 @@ impl Model {
 /// longer use the application.
 ///
 /// Access that the invitee already has is left out on purpose: inviters get this answer for any address.
-pub(crate) fn admits_invitee(usable: Option<&Model>, names_roles: bool) -> bool {
-    usable.is_some_and(|it| names_roles || it.assign_on_invite || it.is_open)
+pub(crate) fn admits_invitee(usable: Option<&Model>, gives_role: bool) -> bool {
+    usable.is_some_and(|application| gives_role || application.is_open)
 }
 
 /// The hash of a client secret, which is stored in its place.

@@ -56,6 +56,9 @@ pub(crate) struct Model {
     pub application_id: Option<Uuid>,
     /// The keys of the offered roles in that application, separated by spaces.
     pub application_roles: String,
+    /// The key of the role that the application assigned when it was offered without `application_roles`, or empty.
+    /// It goes only to an invitee without access. `None` if the invitation had ended before format 7.
+    pub default_application_role: Option<String>,
     pub personal_message: String,
     pub membership_valid_from: Option<DateTimeUtc>,
     pub membership_expires_at: Option<DateTimeUtc>,
@@ -178,6 +181,19 @@ impl Model {
         self.state.at(now, self.expires_at)
     }
 
+    /// Returns the keys of the roles in the application: the named ones, or else the default role.
+    pub(crate) fn offered_application_roles(&self) -> &str {
+        match self.application_roles.as_str() {
+            "" => self.default_role(),
+            named => named,
+        }
+    }
+
+    /// Returns the key in [`Self::default_application_role`], which may be empty.
+    pub(crate) fn default_role(&self) -> &str {
+        self.default_application_role.as_deref().unwrap_or_default()
+    }
+
     /// The validity period of the offered membership.
     pub(crate) fn validity(&self) -> Validity {
         Validity { valid_from: self.membership_valid_from, expires_at: self.membership_expires_at }
@@ -279,14 +295,14 @@ pub(crate) async fn find_roles(
     role::find_at_each(connection, places, keys).await
 }
 
-/// Finds the roles in applications that many invitations name, with one query if there are any.
+/// Finds the roles in applications that many invitations offer, with one query if there are any.
 pub(crate) async fn find_application_roles(
     connection: &db::Connection,
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
-    let naming = rows.iter().filter(|row| !row.application_roles.is_empty());
-    let places = naming.filter_map(|row| row.application_id).map(role::RoleSource::Application);
-    let keys = rows.iter().flat_map(|row| row.application_roles.split_whitespace());
+    let offering = rows.iter().filter(|row| !row.offered_application_roles().is_empty());
+    let places = offering.filter_map(|row| row.application_id).map(role::RoleSource::Application);
+    let keys = rows.iter().flat_map(|row| row.offered_application_roles().split_whitespace());
     role::find_at_each(connection, places, keys).await
 }
 

@@ -29,6 +29,10 @@ pub(crate) struct Model {
     pub message: String,
     /// The keys of the roles that the row gives, separated by spaces. Empty until the row is checked.
     pub roles: String,
+    /// The organisation's default application, if the check has added it to the row's offer.
+    pub default_application_id: Option<Uuid>,
+    /// The key of the role that the application assigned at the check, or empty. `None` until the row is checked.
+    pub default_application_role: Option<String>,
     /// The names of the application's roles that the role column has, one a line.
     pub application_role_names: String,
     /// True if a role above the default needs a confirmation, and nobody has given it.

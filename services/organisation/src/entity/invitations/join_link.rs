@@ -23,6 +23,8 @@ pub(crate) struct Model {
     pub application_id: Option<Uuid>,
     /// The keys of the offered roles in that application, separated by spaces.
     pub application_roles: String,
+    /// See [`invitation::Model::default_application_role`].
+    pub default_application_role: Option<String>,
     /// The email domains, separated by spaces. Empty leaves the choice to the organisation's policy.
     pub allowed_domains: String,
     pub max_uses: i32,
@@ -68,6 +70,7 @@ impl Model {
             roles: self.roles.clone(),
             application_id: self.application_id,
             application_roles: self.application_roles.clone(),
+            default_application_role: self.default_application_role.clone(),
             ..Default::default()
         }
     }
@@ -132,15 +135,19 @@ pub(crate) async fn revoke_offering(
     role: &role::Model,
     now: Time,
 ) -> Result<(), DbErr> {
-    let (is_in_reach, keys) = match role.is_application_role {
-        true => (Column::ApplicationId.eq(role.owner_id), Column::ApplicationRoles),
-        false => (ancestor::is_within(Column::OrganisationId, role.owner_id), Column::Roles),
+    let is_in_reach = match role.is_application_role {
+        true => Column::ApplicationId.eq(role.owner_id),
+        false => ancestor::is_within(Column::OrganisationId, role.owner_id),
     };
-    let links = active(now).filter(is_in_reach).select_only().columns([Column::Id, keys]);
-    let mut links: Vec<(Uuid, String)> = links.into_tuple().all(tx).await?;
-    links.retain(|(_, keys)| keys.split(' ').any(|key| key.eq_ignore_ascii_case(&role.key)));
+    let mut links = active(now).filter(is_in_reach).all(tx).await?;
+    links.retain(|link| {
+        let offer = link.offer();
+        let keys =
+            if role.is_application_role { offer.offered_application_roles() } else { &offer.roles };
+        keys.split(' ').any(|key| key.eq_ignore_ascii_case(&role.key))
+    });
     for batch in links.chunks(1_000) {
-        revoke(tx, Column::Id.is_in(batch.iter().map(|(id, _)| *id)), now).await?;
+        revoke(tx, Column::Id.is_in(batch.iter().map(|link| link.id)), now).await?;
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The questions that rules ask about the past.
 
 use std::{
-    collections::{BTreeMap, HashMap, HashSet},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
     ops::RangeInclusive,
 };
 
@@ -38,15 +38,6 @@ pub(crate) async fn has_changed_member(
     Ok(changes.one(connection).await?.is_some())
 }
 
-/// Returns true if a person was ever suspended or removed at an organisation, or has left it.
-pub(crate) async fn was_excluded(
-    connection: &db::Connection,
-    (person, organisation): MemberKey,
-) -> Result<bool, DbErr> {
-    let exclusions = about(connection, &[person], &[Kind::MemberExcluded]);
-    Ok(exclusions.filter(Column::OrganisationId.eq(organisation)).one(connection).await?.is_some())
-}
-
 /// Returns true if a member has ever lost the role with this key. Ask only about a role that they lack now.
 pub(crate) async fn has_lost_role(
     connection: &db::Connection,
@@ -69,6 +60,30 @@ pub(crate) async fn has_withdrawn_access(
         .filter(Column::OrganisationId.eq(organisation))
         .filter(Column::Id.gt(since));
     Ok(withdrawals.one(connection).await?.is_some())
+}
+
+/// Returns where the access of these people to an application was ever withdrawn.
+pub(crate) async fn withdrawals(
+    connection: &db::Connection,
+    people: &[Uuid],
+    application: Uuid,
+) -> Result<HashSet<MemberKey>, DbErr> {
+    let found = about(connection, people, &[Kind::AccessWithdrawn(application)]);
+    Ok(found.all(connection).await?.iter().map(|it| (it.subject_id, it.organisation_id)).collect())
+}
+
+/// Returns those of the organisations that were moved after the identifier `since` was made, alone or with a parent.
+pub(crate) async fn moved_since(
+    connection: &db::Connection,
+    organisations: BTreeSet<Uuid>,
+    since: Uuid,
+) -> Result<HashSet<Uuid>, DbErr> {
+    let chains = organisation::chains(connection, organisations).await?;
+    let places = Vec::from_iter(chains.values().flatten().map(|place| place.id));
+    let moves = about(connection, &places, &[Kind::OrganisationMoved]).filter(Column::Id.gt(since));
+    let moves = moves.all(connection).await?;
+    let has_moved = |place: &organisation::Model| moves.iter().any(|it| it.subject_id == place.id);
+    Ok(chains.iter().filter(|(_, chain)| chain.iter().any(has_moved)).map(|(id, _)| *id).collect())
 }
 
 /// Returns true if, after the identifier `since` was made, a grant has taken a role in an application from a member.
@@ -243,7 +258,11 @@ pub(crate) async fn is_used(connection: &db::Connection, id: Uuid) -> Result<boo
         || about(connection, &[id], &[Kind::IdUsed]).one(connection).await?.is_some())
 }
 
-fn about(connection: &db::Connection, subjects: &[Uuid], kinds: &[Kind<'_>]) -> Select<Entity> {
+pub(super) fn about(
+    connection: &db::Connection,
+    subjects: &[Uuid],
+    kinds: &[Kind<'_>],
+) -> Select<Entity> {
     select(connection, Scope::Subjects(subjects), kinds)
 }
 

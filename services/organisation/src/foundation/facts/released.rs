@@ -33,8 +33,8 @@ pub(super) fn select(
     kind: Kind<'_>,
 ) -> Vec<SelectStatement> {
     let Some((shows_it, pruned_kinds)) = evidence(kind) else { return Vec::new() };
-    // Release 0.5.0 marks its records as having facts, but stores none of these kinds.
-    let is_new_kind = matches!(kind, Kind::ShapedBy(_) | Kind::RoleLost(_));
+    // Later releases mark their records as having facts, but 0.5.0 stores none of these kinds, and 0.6.0 no moves.
+    let is_new_kind = matches!(kind, Kind::ShapedBy(_) | Kind::RoleLost(_) | Kind::MemberMoved);
     let lacks_fact = (!is_new_kind).then(|| Column::HasFacts.eq(false));
     let records = scope
         .rows::<Entity>(connection, Column::TargetId, Column::OrganisationId)
@@ -90,6 +90,19 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
         }
         // No single record shows it: see `last_reduction`.
         Kind::AccessReduced(_) | Kind::TimeLost => return None,
+        Kind::MemberMoved => {
+            let is_move =
+                Column::Details.contains(AuditDetail::Reason(AuditReason::MemberMoved).to_string());
+            let was_excluded = Expr::cust(
+                "EXISTS (SELECT 1 FROM audit_records AS earlier
+                WHERE earlier.target_id = audit_records.target_id AND earlier.id < audit_records.id
+                    AND earlier.organisation_id = audit_records.organisation_id AND earlier.refusal = ''
+                    AND earlier.action IN ('members.suspend', 'members.remove')
+                    AND earlier.details NOT LIKE '%member_moved%')",
+            );
+            (is_about("membership").and(is_move).and(was_excluded.not()), vec![])
+        }
+        Kind::InvitationRevoked | Kind::OrganisationMoved => return None,
         Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
         Kind::ShapedBy(caller) => {
             let changes_default = did(&[ApplicationsUpdate, OrganisationsUpdate])

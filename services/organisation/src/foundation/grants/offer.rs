@@ -1,11 +1,10 @@
-use db::DbErr;
-use kernel::{Fields, Time};
+use kernel::Time;
 
 use super::{Grantor, Holding};
 use crate::{
     domain::{
         rights::{Denied, GrantorKind},
-        role::{BuiltIn, RoleKey, Roles},
+        role::{BuiltIn, Roles},
         validity::Validity,
     },
     entity::{
@@ -20,8 +19,8 @@ use crate::{
 pub(crate) struct ResolvedOffer {
     pub roles: Roles,
     pub application: Option<UsableApplication>,
-    /// The roles in the application that the invitee gets on acceptance: those that the offer names, or else the
-    /// default role if it is assigned on invitation.
+    /// The roles in the application that the invitee gets on acceptance: those that the offer names, or else its
+    /// default role.
     pub access: Roles,
 }
 
@@ -40,9 +39,14 @@ impl ResolvedOffer {
             }
             None => None,
         };
-        let keys = RoleKey::parse_stored(&invitation.application_roles);
-        let access = find_access(connection, application.as_ref(), "", &keys).await?;
-        Ok(Self { roles, application, access: access.map_err(|_| Error::RoleNotFound)? })
+        let mut access = Roles::default();
+        if let Some(usable) = &application {
+            let among = role::of_application(usable.application.id);
+            let found =
+                role::find_stored(connection, among, invitation.offered_application_roles());
+            access = found.await?.ok_or(Error::RoleNotFound)?;
+        }
+        Ok(Self { roles, application, access })
     }
 
     /// Returns true if the offer has an application, and lets its recipient in.
@@ -71,23 +75,5 @@ impl ResolvedOffer {
         }
         grantor.require(&offer)?;
         Ok(offer)
-    }
-}
-
-/// Returns the roles that an invitee gets in an application. Each unknown key is a violation of `field`.
-pub(crate) async fn find_access(
-    connection: &db::Connection,
-    found: Option<&UsableApplication>,
-    field: &str,
-    keys: &[RoleKey],
-) -> Result<Result<Roles, Fields>, DbErr> {
-    match found.map(|found| &found.application) {
-        Some(application) if !keys.is_empty() => {
-            role::find(connection, role::of_application(application.id), field, keys).await
-        }
-        Some(application) if application.assign_on_invite => {
-            Ok(Ok(role::by_id(connection, [application.default_role_id]).await?))
-        }
-        _ => Ok(Ok(Roles::default())),
     }
 }

@@ -14,7 +14,6 @@ use crate::{
 };
 
 impl Holding {
-    /// Includes the application's default role if the invitee gets it.
     pub(crate) async fn of_invitation(
         connection: &db::Connection,
         row: &invitation::Model,
@@ -23,7 +22,9 @@ impl Holding {
         let offer = Self::of_keys(connection, organisation, &row.roles, row.validity()).await?;
         let offer = Self { attributes: row.attributes(), ..offer };
         let Some(application) = row.application_id else { return Ok(offer) };
-        offer.with_keys(connection, organisation, application, &row.application_roles).await
+        offer
+            .with_keys(connection, organisation, application, row.offered_application_roles())
+            .await
     }
 
     pub(crate) async fn of_request(
@@ -88,12 +89,8 @@ impl Holding {
     ) -> Result<Self, DbErr> {
         let found = application::find_at_or_above(connection, application, organisation).await?;
         let Some(found) = found else { return Ok(self) };
-        let roles = if keys.is_empty() && found.application.assign_on_invite {
-            role::by_id(connection, [found.application.default_role_id]).await?
-        } else {
-            let among = role::of_application(application);
-            role::find_known(connection, among, &RoleKey::parse_stored(keys)).await?
-        };
+        let among = role::of_application(application);
+        let roles = role::find_known(connection, among, &RoleKey::parse_stored(keys)).await?;
         Ok(self.with_access(&found, roles))
     }
 

@@ -10,6 +10,10 @@
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
 //! - `ledger`: what was taken away, and the tries to get it back.
+//! - `shown`: what each offer showed to its grantor. Nobody may get more, whatever default changes meanwhile.
+//! - `imports`: lists that are uploaded, and started later.
+//! - `removals`: removals from all organisations of a subtree, also from closed ones.
+//! - `audit_replay`: the audit log alone tells each person's rights.
 //! - `join_links`: links that people make, use and revoke. None may bring an account back.
 //! - `adoption`: edits and take-overs of invitations.
 //! - `definitions`: changed, replaced and default roles.
@@ -22,18 +26,22 @@
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
 
 mod adoption;
+mod audit_replay;
 mod billing;
 mod consequences;
 mod credentials;
 mod definitions;
 mod directory;
+mod imports;
 mod inheritance;
 mod invariants;
 mod join_links;
 mod ledger;
 mod managing;
 mod origins;
+mod removals;
 mod reviews;
+mod shown;
 mod snapshot;
 mod steps;
 mod waiting;
@@ -54,6 +62,7 @@ use self::{
     directory::Directory,
     join_links::Links,
     ledger::Ledger,
+    shown::Shown,
     snapshot::Snapshot,
     steps::{Kind, Target},
 };
@@ -79,6 +88,8 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     for seed in seeds.clone() {
         let mut world = World::create(seed).await;
         let mut before = Snapshot::read(&world, None).await;
+        world.shown.note_first(&before);
+        let mut audit_log = audit_replay::AuditReplay::begin(&world, &before);
         let mut story = Vec::new();
         for number in 0..STEPS {
             for (_, decision) in billing::SCHEDULE.into_iter().filter(|it| it.0 == number) {
@@ -113,12 +124,17 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
                 world.note_consent(&step, &before, &after);
             }
             let limits = attempt.map_or(Ok(()), |it| it.check(&step, &answer, &before, &after));
+            let limits = limits.and(audit_log.check(&world, &after).await);
             if let Err(why) = limits.and(world.check(&step, &answer, &before, &after).await) {
                 let last = world.describe(&step);
                 panic!("seed {seed}: {why}\nafter {last} ({answer})\nand {story:#?}");
             }
             if answer == "OK" && world.ledger.note(&step, &before, &after) {
                 world.plan_tries(step.subject, &before);
+            }
+            if answer == "OK" {
+                world.note_shown(&step, &before, &after);
+                world.plan_after_closing(&before, &after);
             }
             world.note_for_links(&step, &before, &after);
             world.note_lapses(&step, &before, &after);
@@ -148,7 +164,10 @@ struct World {
     /// The directory counts as a manager.
     consents: HashSet<(Uuid, Uuid)>,
     ledger: Ledger,
+    shown: Shown,
     links: Links,
+    /// The imports that wait for their start.
+    uploads: Vec<Target>,
     /// The steps that come before any further one is drawn.
     tries: VecDeque<(Kind, Target)>,
     /// The API credential and its root.
@@ -170,7 +189,9 @@ impl World {
             accounts: BTreeMap::new(),
             consents: HashSet::new(),
             ledger: Ledger::default(),
+            shown: Shown::default(),
             links: Links::default(),
+            uploads: Vec::new(),
             tries: VecDeque::new(),
             credential: Default::default(),
             default_setters: BTreeSet::new(),

@@ -84,6 +84,7 @@ pub(crate) async fn remove_application(
     let update = Update::new(Entity, names_it, now)
         .set(Column::ApplicationId, None::<Uuid>)
         .set(Column::ApplicationRoles, "")
+        .set(Column::DefaultApplicationRole, "")
         .set(Column::CallbackUrl, "");
     update.exec(tx).await.map(drop)
 }

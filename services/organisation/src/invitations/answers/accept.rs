@@ -13,7 +13,7 @@ use crate::{
     Organisations,
     domain::rights::Rights,
     entity::{
-        directory,
+        directory, former_mailbox,
         invitation::{self, State},
         membership, organisation, sign_in_policy,
     },
@@ -93,12 +93,24 @@ pub(crate) async fn accept(
         evaluate(&change, &accepted, &inviter).await?;
     // A join link is a shared link with which people request their own invitation. It must not give back a membership
     // or role that the invitee has lost. That was checked when they used the link, but may have changed since.
-    join_links::require_no_return(&change, &accepted, change.now).await?;
+    join_links::require_to_admit(service, &change, &accepted, change.now).await?;
     // The account's address may have changed since the invitation. The policy must allow the new address, too.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
     if email != accepted.email {
         let policy = organisation::invitation_policy(&change, accepted.organisation_id).await?;
         offers::require_address(&change, &policy, email).await?;
+    }
+    // The token's address may be out of date, too. So the mailbox of a link's invitation is remembered in any case.
+    if email != accepted.email || accepted.join_link_id.is_some() {
+        let place = [accepted.organisation_id];
+        former_mailbox::remember(
+            &change,
+            &service.mailbox_key,
+            &accepted.email,
+            call.subject,
+            place,
+        )
+        .await?;
     }
     if sign_in_policy.refuses_password_accounts()
         && let Some(account) = &account

@@ -54,7 +54,6 @@ struct AcceptanceContext {
     roles: Vec<role::Model>,
     /// The applications that are offered, by organisation and application.
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
-    default_roles: HashMap<Uuid, role::Model>,
     /// The application roles that the invitations offer.
     application_roles: role::ByPlace,
     /// The ids of the invitations that are for the first owner of a root.
@@ -68,7 +67,7 @@ struct AcceptanceContext {
 ///
 /// An invitation can be accepted if all of this is true:
 ///
-/// - The invitation is pending.
+/// - The invitation is pending, and the offered last day is not over.
 /// - The organisation is not archived or suspended, and its policy still allows the invited address.
 /// - The invitee is not a suspended member, nor a member for longer than offered.
 /// - The offered roles still exist.
@@ -113,39 +112,19 @@ impl AcceptanceContext {
         let members = members.collect();
         let by_accounts = offers.iter().filter(|it| it.inviter_kind == InviterKind::ServiceAccount);
         let accounts = Vec::from_iter(by_accounts.map(|it| it.inviter_id));
-        let mut context = Self {
+        let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
+        let places = Vec::from_iter(places);
+        Ok(Self {
             stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
             chains,
             direct_members: member_dates::find_direct(connection, offers, &members).await?,
             members,
             join_links: Origins::read(connection, offers, now).await?,
             roles,
-            applications: HashMap::new(),
-            default_roles: HashMap::new(),
+            applications: application::find_usable_at_each(connection, &places).await?,
             first_owners: onboarding::first_owners(connection, offers).await?,
             application_roles: invitation::find_application_roles(connection, offers).await?,
-        };
-        context.read_applications(connection, offers).await?;
-        Ok(context)
-    }
-
-    /// Loads the offered applications. For those that grant their default role to invitees, also loads that role.
-    async fn read_applications(
-        &mut self,
-        connection: &db::Connection,
-        offers: &[Model],
-    ) -> Result<(), DbErr> {
-        let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
-        let found = application::find_usable_at_each(connection, &Vec::from_iter(places)).await?;
-        let assigned = found.values().filter(|it| it.application.assign_on_invite);
-        let defaults: Vec<_> = assigned.map(|it| it.application.default_role_id).collect();
-        if !defaults.is_empty() {
-            let defaults = role::Entity::find().filter(role::Column::Id.is_in(defaults));
-            let defaults = defaults.all(connection).await?;
-            self.default_roles = defaults.into_iter().map(|role| (role.id, role)).collect();
-        }
-        self.applications = found;
-        Ok(())
+        })
     }
 
     fn evaluate(&self, offer: &Model, inviter: &Rights, now: Time) -> Result<Acceptance, Error> {
@@ -173,6 +152,9 @@ impl AcceptanceContext {
         let is_first_owner = self.first_owners.contains(&offer.id);
         let granted = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
         self.require_member_within_dates(offer, now)?;
+        if !offer.validity().lasts_beyond(now) {
+            return Err(Error::InvitationSuperseded);
+        }
         self.join_links.require_to_accept(offer, &granted.roles, now)?;
         let needs_approval =
             (policy.approval_required() || offer.needs_approval) && !is_first_owner;
@@ -186,15 +168,8 @@ impl AcceptanceContext {
         member.filter(|it| it.expires_at.is_none_or(|end| end > now))
     }
 
-    /// Returns the application's default role, if the invitee gets it because the offer names no application role.
-    fn assigned_role(&self, offer: &Model) -> Option<&role::Model> {
-        let id = offer.application_id.filter(|_| offer.application_roles.is_empty())?;
-        let usable = self.applications.get(&(offer.organisation_id, id))?;
-        self.default_roles.get(&usable.application.default_role_id)
-    }
-
     /// Looks up the roles and the application of an offer. Returns `None` if one of the roles no longer exists, or if
-    /// the offer has roles in an application that the organisation can no longer use.
+    /// the offer names roles in an application that the organisation can no longer use.
     fn resolve(&self, offer: &Model, chain: &[organisation::Model]) -> Option<ResolvedOffer> {
         let root = chain.last()?.id;
         let role = |key: &str| {
@@ -210,13 +185,13 @@ impl AcceptanceContext {
         let roles: Option<Roles> = offer.roles.split_whitespace().map(role).collect();
         let key = (offer.organisation_id, offer.application_id.unwrap_or_default());
         let application = self.applications.get(&key).cloned();
-        let access = match offer.application_roles.as_str() {
-            "" => self.assigned_role(offer).into_iter().map(|it| it.role()).collect(),
-            // An earlier release could store application roles without an application. Ignore such leftover roles.
-            _ if offer.application_id.is_none() => Roles::default(),
-            keys => self
-                .application_roles
-                .find(application.as_ref()?.application.id, keys.split_whitespace())?,
+        let keys = offer.offered_application_roles().split_whitespace();
+        let access = match &application {
+            Some(usable) => self.application_roles.find(usable.application.id, keys)?,
+            None if offer.application_id.is_some() && !offer.application_roles.is_empty() => {
+                return None;
+            }
+            None => Roles::default(),
         };
         Some(ResolvedOffer { roles: roles?, application, access })
     }

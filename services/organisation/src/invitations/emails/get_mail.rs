@@ -19,7 +19,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    invitations::{links::emailed_url::url_for_email, offer::access::OfferedAccess},
+    invitations::{links::emailed_url::url_for_email, offer::access::offered_access},
 };
 
 /// Returns the contents of an invitation's email.
@@ -81,8 +81,7 @@ async fn find_all(
     let found = InvitationDetails::find_all(database, mails.iter().map(|mail| mail.id)).await?;
     let rows: Vec<_> = found.iter().map(|it| it.invitation.clone()).collect();
     let roles = invitation::find_roles(database, &rows).await?;
-    let applications = found.iter().filter_map(|details| details.application.as_ref());
-    let offered = OfferedAccess::read(database, &rows, applications.collect()).await?;
+    let application_roles = invitation::find_application_roles(database, &rows).await?;
     let places: BTreeSet<_> = rows.iter().map(|it| it.organisation_id).collect();
     let chains = organisation::chains(database, places).await?;
     let now = service.clock.now();
@@ -113,21 +112,18 @@ async fn find_all(
         };
         let at = invitation.organisation_id;
         let role_display_names = roles.names(at, invitation.roles.split_whitespace());
-        let offered_application =
-            application.as_ref().and_then(|application| offered.of(invitation, application));
-        let application_role_display_names = match (&offered_application, application) {
-            (Some(access), _) => access.role_display_names.clone(),
-            (None, Some(application)) => {
-                offered.named.names(application.id, invitation.application_roles.split_whitespace())
-            }
-            (None, None) => Vec::new(),
-        };
+        let offered_application = application
+            .as_ref()
+            .and_then(|application| offered_access(invitation, application, &application_roles));
+        let keys = invitation.offered_application_roles();
+        let application_role_display_names = application
+            .as_ref()
+            .map_or_else(Vec::new, |it| application_roles.names(it.id, keys.split_whitespace()));
         let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
         let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
         // Without the name, no template promises access, not even a custom one.
-        let names_roles = !invitation.application_roles.is_empty();
-        let promised = application.as_ref().filter(|it| admits_invitee(Some(it), names_roles));
+        let promised = application.as_ref().filter(|it| admits_invitee(Some(it), !keys.is_empty()));
         let application_name = promised.map(|it| it.display_name.clone());
         Ok(GetInvitationMailResponse {
             superseded: false,

@@ -229,6 +229,8 @@ fn empty(state: State) -> Model {
         wrong_column: String::new(),
         message: String::new(),
         roles: String::new(),
+        default_application_id: None,
+        default_application_role: None,
         application_role_names: String::new(),
         needs_confirmation: false,
         organisation_name: String::new(),

@@ -101,20 +101,22 @@ fn domains(rows: &[Model]) -> Vec<String> {
 
 /// Counts the rows that name an application, but give no access to it.
 ///
-/// The count is not stored, because the application's settings can change before the import starts.
+/// The count is not stored, because the application can be opened or closed before the import starts.
 async fn count_without_access(connection: &db::Connection, rows: &[Model]) -> Result<i32, DbErr> {
     let mut offers = HashMap::<_, i32>::new();
     for row in rows {
         let invitation = row.request()?.invitation.unwrap_or_default();
         let organisation = parse_id(&invitation.organisation_id).ok();
         if let Some(place) = organisation.zip(parse_id(&invitation.application_id).ok()) {
-            *offers.entry((place, !invitation.application_roles.is_empty())).or_default() += 1;
+            let gives_role = !invitation.application_roles.is_empty()
+                || row.default_application_role.as_ref().is_some_and(|key| !key.is_empty());
+            *offers.entry((place, gives_role)).or_default() += 1;
         }
     }
     let places: Vec<_> = offers.keys().map(|(place, _)| *place).collect();
     let usable = application::find_usable_at_each(connection, &places).await?;
-    offers.retain(|(place, names_roles), _| {
-        !application::admits_invitee(usable.get(place).map(|it| &it.application), *names_roles)
+    offers.retain(|(place, gives_role), _| {
+        !application::admits_invitee(usable.get(place).map(|it| &it.application), *gives_role)
     });
     Ok(offers.values().sum())
 }

@@ -1,8 +1,6 @@
 use api::{
     identity::v1::User,
-    organisation::v1::{
-        ErrorReason, ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
-    },
+    organisation::v1::{ErrorReason, ImportInvitationsResponse, ImportOutcome},
 };
 use kernel::{AuditAction, AuditDetail, Duration};
 use sea_orm::{
@@ -13,6 +11,7 @@ use sea_orm::{
 use service::Timer;
 use tonic::Status;
 
+use super::{as_previewed, call_of_inviter};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -22,7 +21,7 @@ use crate::{
         organisation,
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change},
+    foundation::{audit::write::Record, call::Call, change::Change, facts},
     invitations::{
         draft::Draft,
         rows::{DryRunInvitations, Row, check, create, refuse_superseded},
@@ -43,8 +42,8 @@ const PROBATION: std::time::Duration =
 /// its rows are stored in one transaction. So after a crash, or if two instances process it, each row still
 /// has its effect once.
 ///
-/// The inviter's rights are read for each batch. Without the right to invite, the import stops. If a limit on
-/// invitations is reached, or the root is suspended, the import waits.
+/// The inviter's rights are read for each batch. Without the right to invite, or after a move of the
+/// organisation, the import stops. If a limit on invitations is reached, or the root is suspended, it waits.
 /// Event: `organisation.invitation.created.v1` for each invitation.
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.invitation-imports-run", service, |it| Box::pin(run(it)))
@@ -53,7 +52,9 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 
 /// Processes one batch of the import that has waited longest. Returns true if more may be due.
 pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
-    let Some(import) = claim(service).await? else { return Ok(false) };
+    let Some(import) = claim(service).await? else {
+        return as_previewed::resolve_earlier(service).await;
+    };
     match process(service, &import).await {
         Ok(()) => Ok(true),
         Err(Error::Database(error)) => Err(error),
@@ -103,14 +104,6 @@ async fn process(service: &Organisations, claimed: &Model) -> Result<(), Error> 
     stop(change, import, &Error::UserNotFound).await
 }
 
-/// Drops an impossible number that Usher 0.2.0 has read from a file. A phone number never stops a row.
-fn without_impossible_phone(mut request: ImportInvitationsRequest) -> ImportInvitationsRequest {
-    if let Some(person) = &mut request.invitation {
-        person.phone = kernel::parse_phone(&person.phone).unwrap_or_default();
-    }
-    request
-}
-
 /// Some rows of an import that were checked, and are not stored yet.
 pub(crate) struct Batch {
     call: Call,
@@ -138,10 +131,12 @@ impl Batch {
             .order_by_asc(import_row::Column::Id)
             .limit(BATCH);
         let stored = stored.all(service.database.read()).await?;
-        let rows =
-            stored.iter().map(|row| Ok(Row::new(&call, without_impossible_phone(row.request()?))));
+        let rows = stored.iter().map(|row| as_previewed::load(&call, row));
         let mut rows = rows.collect::<Result<Vec<_>, DbErr>>()?;
-        let mut wanted = check(service, dry_run.as_ref(), &mut rows).await?;
+        let wanted = check(service, dry_run.as_ref(), &mut rows).await?;
+        let database = service.database.read();
+        let mut wanted =
+            as_previewed::refuse_outdated(database, claimed.id, &stored, &mut rows, wanted).await?;
         let mut accounts = Vec::new();
         if dry_run.is_some() {
             wanted.clear();
@@ -161,6 +156,12 @@ impl Batch {
         let Self { call, from, mut stored, mut rows, wanted, accounts } = self;
         let change = service.begin(&call).await?;
         let Some(mut import) = lock_claimed(&change, claimed).await? else { return Ok(()) };
+        if !facts::moved_since(&change, [import.organisation_id].into(), import.id)
+            .await?
+            .is_empty()
+        {
+            return stop(change, import, &Error::OrganisationMoved).await;
+        }
         let rights = service.rights(&call, &change, import.organisation_id).await?;
         if rights.suspended {
             return Ok(());
@@ -204,17 +205,6 @@ impl Batch {
     }
 }
 
-/// Returns a call in the name of the inviter. `None` if the account was erased.
-pub(crate) async fn call_of_inviter(
-    service: &Organisations,
-    import: &Model,
-) -> Result<Option<Call>, DbErr> {
-    let Model { inviter_id, inviter_kind, .. } = *import;
-    let action = AuditAction::InvitationsImport;
-    Call::of_inviter(service.database.read(), inviter_id, inviter_kind, action, service.clock.now())
-        .await
-}
-
 /// Writes the outcome into a row.
 fn apply(stored: &mut import_row::Model, row: &Row, result: &ImportInvitationsResponse) {
     stored.state = match result.outcome() {
@@ -226,6 +216,10 @@ fn apply(stored: &mut import_row::Model, row: &Row, result: &ImportInvitationsRe
     };
     stored.invitation_id = result.invitation_id.parse().ok();
     stored.roles.clone_from(&row.offer.roles);
+    if let Some(defaults) = &row.defaults {
+        stored.default_application_id = defaults.application;
+        stored.default_application_role = Some(defaults.application_role.clone());
+    }
     stored.reason.clone_from(&result.reason);
     stored.wrong_column.clone_from(&row.wrong_field);
     stored.message.clone_from(&result.message);
@@ -237,21 +231,22 @@ fn apply(stored: &mut import_row::Model, row: &Row, result: &ImportInvitationsRe
 /// Stores the outcomes of rows in one statement.
 async fn save(tx: &db::Transaction, rows: Vec<import_row::Model>) -> Result<(), DbErr> {
     use import_row::Column::{
-        Id, InvitationId, Message, Reason, ReservedFor, ReservedRole, Roles, State, WrongColumn,
+        DefaultApplicationId, DefaultApplicationRole, Id, InvitationId, Message, Reason,
+        ReservedFor, ReservedRole, Roles, State, WrongColumn,
     };
     if rows.is_empty() {
         return Ok(());
     }
     let exists = OnConflict::column(Id)
         .update_columns([State, InvitationId, Reason, WrongColumn, Message, Roles])
-        .update_columns([ReservedRole, ReservedFor])
+        .update_columns([ReservedRole, ReservedFor, DefaultApplicationId, DefaultApplicationRole])
         .to_owned();
     let rows = rows.into_iter().map(|row| row.into_active_model());
     let insert = import_row::Entity::insert_many(rows).on_conflict(exists);
     insert.exec_without_returning(&**tx).await.map(|_| ())
 }
 
-/// Stops an import whose inviter may no longer invite.
+/// Stops an import that cannot go on.
 async fn stop(change: Change<'_>, mut import: Model, why: &Error) -> Result<(), Error> {
     let reason = why.reason().map_or("", ErrorReason::as_str);
     (import.state, import.next_batch_at) = (State::Stopped, None);

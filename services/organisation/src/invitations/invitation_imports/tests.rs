@@ -12,7 +12,10 @@ use testkit::{TestInfra, eventually};
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
-use super::run::{Batch, call_of_inviter, claim, run};
+use super::{
+    call_of_inviter,
+    run::{Batch, claim, run},
+};
 use crate::{
     entity::{invitation, invitation_import, invitation_import_row},
     foundation::call::Call,
@@ -48,7 +51,7 @@ testkit::on_both_databases!(
     only_inviters_see_an_import_and_it_is_deleted_after_thirty_days,
 );
 
-async fn upload(
+pub(crate) async fn upload(
     who: &Account,
     organisation: &str,
     content: impl Into<Vec<u8>>,
@@ -63,20 +66,20 @@ async fn upload(
     Ok(answer.into_inner().invitation_import.unwrap())
 }
 
-async fn get(who: &Account, id: &str) -> Result<InvitationImport, Status> {
+pub(crate) async fn get(who: &Account, id: &str) -> Result<InvitationImport, Status> {
     let request = GetInvitationImportRequest { id: id.to_owned() };
     let answer = who.invitation_imports().get_invitation_import(request).await?;
     Ok(answer.into_inner().invitation_import.unwrap())
 }
 
-async fn start(who: &Account, id: &str) -> Result<InvitationImport, Status> {
+pub(crate) async fn start(who: &Account, id: &str) -> Result<InvitationImport, Status> {
     let request = StartInvitationImportRequest { id: id.to_owned(), ..Default::default() };
     let answer = who.invitation_imports().start_invitation_import(request).await?;
     Ok(answer.into_inner().invitation_import.unwrap())
 }
 
 /// Waits until the import is in a state.
-async fn wait(who: &Account, id: &str, state: State) -> InvitationImport {
+pub(crate) async fn wait(who: &Account, id: &str, state: State) -> InvitationImport {
     eventually(&format!("the import is {state:?}"), async || {
         get(who, id).await.ok().filter(|import| import.state() == state)
     })
@@ -93,7 +96,7 @@ async fn invitations(fixture: &TestService) -> u64 {
     invitation::Entity::find().count(fixture.service.database.read()).await.unwrap()
 }
 
-async fn rows(who: &Account, id: &str, states: &[RowState]) -> Vec<InvitationImportRow> {
+pub(crate) async fn rows(who: &Account, id: &str, states: &[RowState]) -> Vec<InvitationImportRow> {
     let states = states.iter().map(|state| (*state).into()).collect();
     let request =
         ListInvitationImportRowsRequest { id: id.to_owned(), states, ..Default::default() };

@@ -10,20 +10,16 @@ use crate::{
     Organisations,
     domain::{
         invitation_policy::InvitationPolicy,
-        permission::Permission,
-        rights::{Denied, GrantorKind, Rights},
+        rights::{Denied, Rights},
     },
     entity::{
         join_link::{self, Entity, Model, Uses},
         membership, organisation,
     },
     error::Error,
-    foundation::{
-        facts,
-        grants::{Grantor, ResolvedOffer},
-    },
+    foundation::{facts, grants::ResolvedOffer},
     invitations::answers::acceptance::inviter_recheck::resolve_all,
-    shared_rules::offers::join_links::require_plain_roles,
+    shared_rules::offers::join_links::{require_plain_roles, require_to_offer},
 };
 
 /// What the platform and an organisation ask of its links at the moment.
@@ -139,16 +135,6 @@ impl Conditions {
         };
         Ok(links.iter().zip(offers).map(status).collect())
     }
-}
-
-/// Requires that somebody with these rights could invite people with a link's offer.
-pub(super) fn require_to_offer(
-    offer: &ResolvedOffer,
-    kind: GrantorKind,
-    rights: &Rights,
-) -> Result<(), Denied> {
-    rights.require(Permission::InvitationsCreate)?;
-    offer.clone().authorise(&Grantor { kind, rights, to_self: false }, None).map(drop)
 }
 
 impl WorkingLink {

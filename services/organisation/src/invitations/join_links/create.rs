@@ -1,4 +1,4 @@
-use api::organisation::v1::{CreateJoinLinkRequest, CreateJoinLinkResponse, Invitation};
+use api::organisation::v1::{CreateJoinLinkRequest, CreateJoinLinkResponse, Invitation, JoinLink};
 use kernel::{AuditDetail, Duration, Fields, Malformed, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
@@ -38,6 +38,7 @@ pub(crate) async fn create(
         allowed_domains,
         max_uses,
         life,
+        request_id: _,
     } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
@@ -54,6 +55,7 @@ pub(crate) async fn create(
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::InvitationsCreate)?;
     organisation::require_not_platform(organisation)?;
+    service.replay_if_repeated(call).await?;
     service.count_join_link(call).await?;
 
     let change = service.begin(call).await?;
@@ -82,6 +84,7 @@ pub(crate) async fn create(
         roles: resolved.roles.to_string(),
         application_id: offer.application,
         application_roles: offer.named_access(&resolved).to_string(),
+        default_application_role: Some(offer.default_access(&resolved).to_string()),
         allowed_domains,
         max_uses,
         created_at: change.now,
@@ -102,7 +105,10 @@ pub(crate) async fn create(
         invitations::with_offer(Record::of("join_link", link.id, organisation), &link.offer());
     change.record(record.details(link.application_id.map(AuditDetail::Application))).await?;
     let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
-    change.commit(CreateJoinLinkResponse { join_link }).await
+    // The answer for a retry is stored, and is returned without a check of rights. So it lacks the secret URL.
+    let stored = join_link.clone().map(|link| JoinLink { url: String::new(), ..link });
+    change.commit(CreateJoinLinkResponse { join_link: stored }).await?;
+    Ok(CreateJoinLinkResponse { join_link })
 }
 
 fn parse_uses(max_uses: i32) -> Result<i32, Malformed> {

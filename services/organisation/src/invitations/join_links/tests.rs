@@ -3,6 +3,7 @@
 mod creating;
 mod crowds;
 mod ending;
+mod mailboxes;
 mod reserving;
 mod returning;
 mod using;

@@ -87,8 +87,9 @@ async fn invite(
     let creator =
         Call::of_inviter(service.database.read(), link.creator_id, link.creator_kind, action, now);
     let creator = creator.await?.ok_or(Error::JoinLinkPaused)?;
+    let offer = link.offer();
     let Invitation { organisation_id, roles, application_id, application_roles, .. } =
-        link.offer().into_proto(now);
+        offer.clone().into_proto(now);
     let requested = Invitation {
         organisation_id,
         email: email.to_string(),
@@ -98,8 +99,16 @@ async fn invite(
         locale: locale.into(),
         ..Default::default()
     };
-    let mut draft =
-        Draft::read(service, &creator, &mut Destinations::default(), &requested, None, "").await?;
+    let destinations = &mut Destinations::default();
+    let mut draft = Draft::read_earlier(
+        service,
+        &creator,
+        destinations,
+        &requested,
+        None,
+        offer.default_role(),
+    )
+    .await?;
     draft.join_link = Some(link.id);
     draft.needs_approval = needs_approval;
     draft.life = draft.life.min(join_links::JOIN_INVITATION_LIFETIME);
@@ -109,8 +118,14 @@ async fn invite(
     let _turn = service.join_link_turn(Some(link.id)).await;
     let change = service.begin(&creator).await?;
     join_links::lock(&change, Some(link.id)).await?;
-    let offer = invitation::Model { invitee_id, join_link_id: Some(link.id), ..link.offer() };
-    join_links::require_to_send(service, &change, &offer).await?;
+    let offer = invitation::Model {
+        invitee_id,
+        email: email.to_string(),
+        join_link_id: Some(link.id),
+        ..offer
+    };
+    join_links::require_active(service, &change, link.id).await?;
+    draft.take_last_day(join_links::admit_until(service, &change, &offer, change.now).await?);
     if has_had_turn(&change, link, email).await? || has_had_enough(&change, root, email).await? {
         return Ok(());
     }

@@ -4,13 +4,14 @@ use api::organisation::v1::{JoinLink, JoinLinkState};
 use db::DbErr;
 use kernel::Sealed;
 
-use super::conditions::{Conditions, LinkStatus, require_to_offer};
+use super::conditions::{Conditions, LinkStatus};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Rights, role::Roles},
     entity::{join_link::Model, person},
     foundation::call::Call,
     invitations::inviters_own,
+    shared_rules::offers::join_links::require_to_offer,
 };
 
 /// Converts the links of one organisation, for a caller with these rights there.

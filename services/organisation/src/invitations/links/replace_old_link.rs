@@ -81,7 +81,7 @@ pub(crate) async fn begin<'a>(
         let copy = person::lock_against_erasure(&[invitee]).one(change.connection()).await?;
         person::require_not_erasing(copy.and_then(|it| it.erasing_until), now)?;
     }
-    settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
+    settlement::make_way(&change, &[found]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
     let mut life = policy.life().unwrap_or(service.link_lifetime);
     if found.join_link_id.is_some() {

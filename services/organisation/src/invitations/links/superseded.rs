@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use sea_orm::entity::prelude::*;
+use sea_orm::{ExprTrait as _, entity::prelude::*};
 
 use crate::{
     entity::{
@@ -27,7 +27,9 @@ pub(super) async fn is_superseded(
     let later = invitation::Entity::find()
         .filter(Column::OrganisationId.eq(found.organisation_id))
         .filter(Column::Email.eq(&found.email))
-        .filter(Column::Id.gt(found.id));
+        .filter(Column::Id.gt(found.id))
+        // Anybody may have typed the address into a join link, so that decides nothing about a personal invitation.
+        .filter(Column::JoinLinkId.is_null().or(found.join_link_id.is_some()));
     if has_expired && later.one(connection).await?.is_some() {
         return Ok(true);
     }

@@ -10,7 +10,7 @@ use crate::{
         call::Call,
         grants::{Holding, Member},
     },
-    shared_rules::consequences::{endings, settlement},
+    shared_rules::consequences::settlement,
 };
 
 /// Moves a member to another organisation: an addition and a removal in one transaction, with the checks of both.
@@ -35,6 +35,9 @@ pub(crate) async fn move_to(
     rights.require(Permission::MembersRemove)?;
     let there = service.rights(call, database, to).await?;
     there.require(Permission::MembersCreate)?;
+    // The action is that of a removal, but a move also gives.
+    rights.require_not_archived()?;
+    there.require_not_archived()?;
     departure::require_tenants(from, to)?;
     let Some(member) = Member::read(database, subject, from).await? else {
         service.replay_if_repeated(call).await?;
@@ -64,9 +67,6 @@ pub(crate) async fn move_to(
     change.act_for(&addition);
     admission.write(&change, call, offer, offered, true).await?;
     change.act_for(call);
-    if let Some(end) = held.expires_at {
-        endings::end_pending_after(&change, (subject, to), end).await?;
-    }
     let rights = service.rights(call, &change, from).await?;
     departure::end(call, &change, &rights, subject, from, Some(to)).await?;
     let membership = view::find_proto(&change, subject, to, now).await?;

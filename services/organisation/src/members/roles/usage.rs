@@ -18,6 +18,10 @@ use crate::{
     foundation::{change::Change, facts, writers::Update},
 };
 
+/// The columns of an invitation that have roles of its application.
+const OFFERED_KEYS: [invitation::Column; 2] =
+    [invitation::Column::ApplicationRoles, invitation::Column::DefaultApplicationRole];
+
 /// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
 pub(crate) async fn in_use_below(
     connection: &db::Connection,
@@ -59,8 +63,9 @@ pub(crate) async fn application_role_in_use(
         .await?;
     let pending = requested_of_application(role.owner_id, organisation);
     let mut texts = distinct(connection, pending, access_request::Column::Roles).await?;
-    let offers = offered_of_application(role.owner_id);
-    texts.extend(distinct(connection, offers, invitation::Column::ApplicationRoles).await?);
+    for keys in OFFERED_KEYS {
+        texts.extend(distinct(connection, offered_of_application(role.owner_id), keys).await?);
+    }
     let mappings = mapped_of_application(role.owner_id);
     texts.extend(distinct(connection, mappings, mapped_application::Column::Roles).await?);
     Ok(held.is_some() || default.is_some() || texts.iter().any(|text| names(text, &role.key)))
@@ -140,7 +145,9 @@ pub(crate) async fn replace_in_application(
     if !changed.is_empty() {
         facts::note_shaped(change, old.owner_id).await?;
     }
-    rename_offered(tx, offered_of_application(old.owner_id), old, new, now).await?;
+    for keys in OFFERED_KEYS {
+        rename_offered(tx, offered_of_application(old.owner_id), keys, old, new, now).await?;
+    }
     let mappings = mapped_of_application(old.owner_id);
     for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
@@ -163,11 +170,11 @@ pub(crate) async fn replace_in_batch(
 ) -> Result<bool, DbErr> {
     use access_request::Column as Request;
     use invitation::Column as Invitation;
-    let offers = offered_of_application(old.owner_id);
-    if let Some(batch) =
-        batch_naming(tx, offers, Invitation::Id, Invitation::ApplicationRoles, old).await?
-    {
-        return rename_offered(tx, batch, old, new, now).await.map(|()| true);
+    for keys in OFFERED_KEYS {
+        let offers = offered_of_application(old.owner_id);
+        if let Some(batch) = batch_naming(tx, offers, Invitation::Id, keys, old).await? {
+            return rename_offered(tx, batch, keys, old, new, now).await.map(|()| true);
+        }
     }
     let requests = requested_of_application(old.owner_id, organisation::PLATFORM);
     match batch_naming(tx, requests, Request::Id, Request::Roles, old).await? {
@@ -194,17 +201,18 @@ async fn batch_naming<E: EntityTrait>(
 async fn rename_offered(
     tx: &db::Transaction,
     offers: Select<invitation::Entity>,
+    keys: invitation::Column,
     old: &role::Model,
     new: &Role,
     now: Time,
 ) -> Result<(), DbErr> {
-    for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
+    for text in distinct(tx, offers.clone(), keys).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let these = offers.clone().select_only().column(invitation::Column::Id);
-        let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
+        let these = these.filter(ColumnTrait::eq(&keys, text));
         let offers_them = invitation::Column::Id.in_subquery(these.into_query());
         let update = Update::new(invitation::Entity, offers_them, now);
-        update.set(invitation::Column::ApplicationRoles, instead).exec(tx).await?;
+        update.set(keys, instead).exec(tx).await?;
     }
     Ok(())
 }
@@ -301,7 +309,8 @@ async fn distinct<E: EntityTrait>(
     rows: Select<E>,
     column: impl IntoSimpleExpr,
 ) -> Result<Vec<String>, DbErr> {
-    rows.select_only().expr(column.into_simple_expr()).distinct().into_tuple().all(connection).await
+    let texts = rows.select_only().expr(column.into_simple_expr()).distinct();
+    Ok(texts.into_tuple::<Option<String>>().all(connection).await?.into_iter().flatten().collect())
 }
 
 /// Returns true if a row's role keys contain this one, ignoring case.

@@ -5,7 +5,7 @@ use crate::{
     Organisations,
     domain::{invitation_policy::InvitationPolicy, validity::Validity},
     entity::{application, invitation, membership, organisation},
-    invitations::{answers::acceptance, offer::access::OfferedAccess},
+    invitations::{answers::acceptance, offer::access::offered_access},
 };
 
 /// The name of the order by last name.
@@ -108,9 +108,8 @@ pub(super) async fn offered_applications(
     let place = |row: &invitation::Model| Some((row.organisation_id, row.application_id?));
     let places = Vec::from_iter(invitations.iter().filter_map(place));
     let usable = application::find_usable_at_each(connection, &places).await?;
-    let applications = usable.values().map(|usable| &usable.application).collect();
-    let offered = OfferedAccess::read(connection, &invitations, applications).await?;
-    let access = |row| offered.of(row, &usable.get(&place(row)?)?.application);
+    let roles = invitation::find_application_roles(connection, &invitations).await?;
+    let access = |row| offered_access(row, &usable.get(&place(row)?)?.application, &roles);
     Ok(invitations.iter().map(access).collect())
 }
 

@@ -18,7 +18,7 @@ use crate::{
         approvals::lifecycle::{self, Decision},
         consequences::{Cause, requests, settlement},
         offers::{
-            self,
+            self, join_links,
             recipient::{Recipient, fulfil_invitation},
         },
     },
@@ -70,6 +70,7 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
+        join_links::require_to_admit(service, &change, &invitation, change.now).await?;
         fulfil_invitation(&change, &invitation, &grantor, offer, offered).await?;
     } else {
         let subject = found.requester_id;

@@ -29,14 +29,12 @@ pub(crate) struct RequestFacts {
     roles: role::ByPlace,
     /// The applications of the requests and invitations, by organisation and application.
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
-    /// The default roles of the applications that come with an invitation.
-    defaults: Roles,
-    /// The roles in applications that the invitations name.
-    named: role::ByPlace,
+    /// The roles in applications that the invitations offer.
+    offered_roles: role::ByPlace,
 }
 
 impl RequestFacts {
-    /// Reads the facts about these requests. Makes at most seven queries, however many requests there are.
+    /// Reads the facts about these requests. Makes at most six queries, however many requests there are.
     pub(crate) async fn read(
         connection: &db::Connection,
         rows: &[Model],
@@ -66,20 +64,13 @@ impl RequestFacts {
             invitations.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
         let places: Vec<_> = requested.chain(offered).collect();
         let applications = application::find_usable_at_each(connection, &places).await?;
-        let assigned = applications.values().filter(|it| it.application.assign_on_invite);
-        let defaults: Vec<_> = assigned.map(|it| it.application.default_role_id).collect();
-        let defaults = match invitations.is_empty() || defaults.is_empty() {
-            true => Roles::default(),
-            false => role::by_id(connection, defaults).await?,
-        };
         Ok(Self {
             now,
             members,
-            named: invitation::find_application_roles(connection, &invitations).await?,
+            offered_roles: invitation::find_application_roles(connection, &invitations).await?,
             invitations: invitations.into_iter().map(|it| (it.id, it)).collect(),
             roles: find_roles(connection, rows).await?,
             applications,
-            defaults,
         })
     }
 
@@ -149,16 +140,8 @@ impl RequestFacts {
         let invitation = self.invitation_of(found)?;
         let application = invitation.application_id?;
         let offered = self.applications.get(&(found.organisation_id, application))?;
-        if !invitation.application_roles.is_empty() {
-            return Some((
-                offered,
-                self.named.find(application, invitation.application_roles.split_whitespace())?,
-            ));
-        }
-        let default =
-            offered.application.assign_on_invite.then_some(offered.application.default_role_id);
-        let access = self.defaults.iter().filter(|role| Some(role.id) == default).cloned();
-        Some((offered, access.collect()))
+        let keys = invitation.offered_application_roles().split_whitespace();
+        Some((offered, self.offered_roles.find(application, keys)?))
     }
 
     /// Returns what a request asks for, as it is now. `None` if a role or the application no longer exists.

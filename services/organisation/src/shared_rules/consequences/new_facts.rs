@@ -23,12 +23,19 @@ pub(super) async fn write(
     for &((subject, organisation), ref effect) in &difference.0 {
         let mut add = |kind| all.push(Fact { kind, subject, organisation, at });
         match *effect {
-            Effect::Ended if !is_decision => add(Kind::MembershipEnded),
-            Effect::Ended => {
+            Effect::Ended { .. } if !is_decision => add(Kind::MembershipEnded),
+            Effect::Ended { .. } => {
                 add(Kind::MembershipEnded);
                 add(Kind::MemberExcluded);
                 if change.caller() == Some(subject) {
                     add(Kind::MemberLeft);
+                }
+                // This fact comes last, because it excuses those before it. It must not excuse an earlier exclusion.
+                if matches!(cause, Cause::MemberMove(_)) {
+                    let earlier = facts::find_departures(change, &[subject]).await?;
+                    if !earlier.get(&(subject, organisation)).is_some_and(|it| it.was_excluded()) {
+                        add(Kind::MemberMoved);
+                    }
                 }
             }
             Effect::AccessGranted { application, ref lost, .. } if !lost.is_empty() => {
@@ -43,7 +50,7 @@ pub(super) async fn write(
                 }
             }
             Effect::Suspended => add(Kind::MemberExcluded),
-            Effect::AccessWithdrawn(application) => add(Kind::AccessWithdrawn(application)),
+            Effect::AccessWithdrawn(application, ..) => add(Kind::AccessWithdrawn(application)),
             Effect::Begun | Effect::Resumed | Effect::AccessGranted { .. } => {}
         }
     }
@@ -73,6 +80,7 @@ fn is_decision(cause: &Cause<'_>, caller: Option<Uuid>) -> bool {
         Cause::Start | Cause::Expiry | Cause::Renewal => false,
         // These are about a role, a directory, an organisation or an application.
         Cause::Replacement { .. }
+        | Cause::Exchange(_)
         | Cause::Redefinition
         | Cause::DirectoryRemoval(_)
         | Cause::TakeOver

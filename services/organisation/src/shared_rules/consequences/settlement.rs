@@ -1,5 +1,7 @@
 //! The end of invitations, and the locks that it needs.
 
+use std::collections::HashSet;
+
 use api::organisation::v1::InvitationSettled;
 use kernel::{AuditAction, AuditDetail, AuditReason, Time, Uuid};
 use sea_orm::{
@@ -11,7 +13,7 @@ use service::Event;
 
 use crate::{
     entity::{
-        ancestor,
+        ancestor, former_mailbox,
         invitation::{self, Column, Cover, Entity, Model, State},
         organisation, person,
         queued_mail::Kind,
@@ -19,6 +21,7 @@ use crate::{
     foundation::{
         audit::write::Record,
         change::Change,
+        facts::{self, Fact},
         writers::{self, Update},
     },
     outbound::mail_queue,
@@ -39,8 +42,8 @@ pub(crate) enum Settlement {
     },
     /// Revoked on request.
     Revoked,
-    /// Revoked because another address gets its offer.
-    Corrected,
+    /// Revoked because another invitation takes its place.
+    Replaced,
     /// Revoked as a consequence of another change.
     Obsolete {
         reason: AuditReason,
@@ -64,8 +67,12 @@ pub(crate) async fn end(
     let update = writers::invitations::settle(id, state, change.now).filter(condition);
     let Some(ended) = update.exec_with_returning(change).await?.pop() else { return Ok(None) };
     publish_settled(change, &ended).await?;
+    if settlement.is_against_invitee() {
+        note_revocation(change, &ended).await?;
+    }
 
     let record = Record::of("invitation", id, ended.organisation_id).invitation(id);
+    let record = record.details(ended.join_link_id.map(AuditDetail::JoinLink));
     match settlement {
         // The audit log gets the grant or the access request that follows.
         Settlement::AcceptedBy(_) => {}
@@ -74,9 +81,7 @@ pub(crate) async fn end(
         Settlement::DeclinedByLink { .. } => {
             change.record(record.detail(AuditDetail::ByLink)).await?
         }
-        Settlement::Corrected => {
-            change.record(record.detail(AuditDetail::State("revoked"))).await?
-        }
+        Settlement::Replaced => change.record(record.detail(AuditDetail::State("revoked"))).await?,
         Settlement::Obsolete { reason } => {
             let details = [AuditDetail::State("revoked"), AuditDetail::Reason(reason)];
             change.record(record.details(details)).await?;
@@ -92,7 +97,26 @@ pub(crate) async fn end(
     Ok(Some(ended))
 }
 
+/// Keeps the join links that exist now from inviting the mailbox again.
+async fn note_revocation(change: &Change<'_>, revoked: &Model) -> Result<(), DbErr> {
+    let subject = revoked.invitee_id;
+    let organisation = revoked.organisation_id;
+    let key = &change.service.mailbox_key;
+    former_mailbox::remember(change, key, &revoked.email, subject, [organisation]).await?;
+    let kind = facts::Kind::InvitationRevoked;
+    facts::write(change, &[Fact { kind, subject, organisation, at: change.now }]).await
+}
+
 impl Settlement {
+    /// Returns true if somebody has decided that the invitee must not have the offer.
+    fn is_against_invitee(self) -> bool {
+        use AuditReason::{AccessWithdrawn, MembershipEnded, RoleLost};
+        matches!(
+            self,
+            Self::Revoked | Self::Obsolete { reason: MembershipEnded | RoleLost | AccessWithdrawn }
+        )
+    }
+
     /// Returns the new state, and the condition that the invitation must meet.
     fn transition(self, now: Time) -> (State, Expr) {
         let is_pending = Column::State.eq(State::Pending);
@@ -104,7 +128,7 @@ impl Settlement {
             Self::DeclinedByLink { issue } => {
                 (State::Declined, is_valid.and(Column::Issue.eq(issue)))
             }
-            Self::Revoked | Self::Corrected | Self::Obsolete { .. } => {
+            Self::Revoked | Self::Replaced | Self::Obsolete { .. } => {
                 (State::Revoked, Column::State.is_in([State::Pending, State::Expired]))
             }
             Self::Expired => (State::Expired, invitation::is_due(Column::ExpiresAt, now)),
@@ -159,21 +183,27 @@ pub(crate) async fn revoke_each(
     Ok(())
 }
 
-/// Expires overdue invitations for pairs of organisation and address, so that new ones can be created.
+/// Ends the invitations that would keep these from becoming pending, because they have the same address.
 ///
-/// The timer may not have reached them yet.
-pub(crate) async fn expire_due(
-    change: &Change<'_>,
-    recipients: &[(Uuid, &str)],
-) -> Result<(), DbErr> {
-    let due = invitation::of_recipients(change, recipients)
+/// An overdue one expires: the timer may not have reached it yet. One from a join link yields to a personal one,
+/// because anybody may have typed the address.
+pub(crate) async fn make_way(change: &Change<'_>, wanted: &[&Model]) -> Result<(), DbErr> {
+    fn recipient(row: &Model) -> (Uuid, &str) {
+        (row.organisation_id, &row.email)
+    }
+    let recipients = Vec::from_iter(wanted.iter().copied().map(recipient));
+    let personal = wanted.iter().copied().filter(|row| row.join_link_id.is_none());
+    let personal = HashSet::<_>::from_iter(personal.map(recipient));
+    let in_the_way = invitation::of_recipients(change, &recipients)
         .filter(Column::State.eq(State::Pending))
-        .filter(Column::ExpiresAt.lte(change.now))
-        .order_by_asc(Column::Id)
-        .all(change.connection())
-        .await?;
-    for invitation in &due {
-        end(change, invitation.id, Settlement::Expired).await?;
+        .filter(Column::ExpiresAt.lte(change.now).or(Column::JoinLinkId.is_not_null()))
+        .order_by_asc(Column::Id);
+    for earlier in in_the_way.all(change.connection()).await? {
+        let has_expired = end(change, earlier.id, Settlement::Expired).await?.is_some();
+        if !has_expired && earlier.join_link_id.is_some() && personal.contains(&recipient(&earlier))
+        {
+            end(change, earlier.id, Settlement::Replaced).await?;
+        }
     }
     Ok(())
 }

@@ -142,7 +142,7 @@ pub(crate) async fn read(
     Ok(found)
 }
 
-/// Revokes whole invitations, because one that names no role would give the default role.
+/// Revokes whole invitations, because their emails have promised all their roles.
 async fn revoke_invitations(
     change: &Change<'_>,
     scope: Scope<'_>,
@@ -156,12 +156,7 @@ async fn revoke_invitations(
             Loss::Membership => row.state == State::Pending,
             // After the end, an acceptance would make the person a member again. That holds even if the link expires
             // earlier, because a resend or an approval can delay the acceptance.
-            Loss::TimeAfter(end) => {
-                row.organisation_id == top
-                    && row.state == State::Pending
-                    && row.validity().lasts_beyond(end)
-            }
-            // The application may assign its default role by the time of the acceptance.
+            Loss::TimeAfter(end) => outlasts(&row, top, end),
             Loss::Application(id, _) if row.organisation_id == top => {
                 row.application_id == Some(id)
             }
@@ -170,6 +165,14 @@ async fn revoke_invitations(
         ending.extend(ends.then_some(row));
     }
     settlement::revoke_each(change, ending, loss.reason()).await
+}
+
+/// Returns true if an invitation at or below `top` would undo a last day there.
+///
+/// A personal invitation below is a decision about another membership. A join link decides nothing about a person.
+fn outlasts(offer: &invitation::Model, top: Uuid, end: Time) -> bool {
+    (offer.organisation_id == top || offer.join_link_id.is_some())
+        && offer.validity().lasts_beyond(end)
 }
 
 async fn trim_removals(
@@ -233,9 +236,11 @@ async fn end_requests(
             Loss::Membership => true,
             // The end itself withdraws all other requests, which only add to a membership.
             Loss::TimeAfter(end) => {
-                organisation == top
-                    && row.invitation_id.is_some()
-                    && Holding::of_request(change, &row).await?.validity.lasts_beyond(end)
+                let offer = match row.invitation_id {
+                    Some(id) => invitation::Entity::find_by_id(id).one(change.connection()).await?,
+                    None => None,
+                };
+                offer.is_some_and(|offer| outlasts(&offer, top, end))
             }
             Loss::Application(id, _) if organisation == top => {
                 requests::application_of(change, &row).await? == Some(id)

@@ -1,20 +1,30 @@
 //! The rules that a join link passes on to its invitations. Nobody has chosen their invitees.
 
+mod exclusions;
+
 use std::collections::HashMap;
 
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
+pub(crate) use self::exclusions::{admit_until, require_to_admit};
 use crate::{
     Organisations,
-    domain::role::{Role, RoleKey, Roles},
+    domain::{
+        permission::Permission,
+        rights::{Denied, GrantorKind, Rights},
+        role::{Role, Roles},
+    },
     entity::{
         invitation,
         join_link::{self, Uses},
-        organisation,
     },
     error::Error,
-    foundation::{change::Change, facts, grants::Member, writers::Update},
+    foundation::{
+        change::Change,
+        grants::{Grantor, ResolvedOffer},
+        writers::Update,
+    },
 };
 
 /// Longest lifetime of an invitation from a join link.
@@ -27,6 +37,16 @@ pub(crate) fn require_plain_roles(roles: &Roles) -> Result<(), Error> {
     } else {
         Ok(())
     }
+}
+
+/// Requires that somebody with these rights could invite people with a link's offer.
+pub(crate) fn require_to_offer(
+    offer: &ResolvedOffer,
+    kind: GrantorKind,
+    rights: &Rights,
+) -> Result<(), Denied> {
+    rights.require(Permission::InvitationsCreate)?;
+    offer.clone().authorise(&Grantor { kind, rights, to_self: false }, None).map(drop)
 }
 
 /// Locks a link, if there is one. Its revocation and the acceptances of its invitations then come before or after.
@@ -45,13 +65,22 @@ pub(crate) async fn require_to_send(
     offer: &invitation::Model,
 ) -> Result<(), Error> {
     let Some(id) = offer.join_link_id else { return Ok(()) };
+    require_active(service, connection, id).await?;
+    require_to_admit(service, connection, offer, service.clock.now()).await
+}
+
+/// Requires that a link has not ended, and that links are turned on.
+pub(crate) async fn require_active(
+    service: &Organisations,
+    connection: &db::Connection,
+    id: Uuid,
+) -> Result<(), Error> {
     if !service.allows_join_links {
         return Err(Error::JoinLinksDisabled);
     }
     let now = service.clock.now();
     let link = join_link::active(now).filter(join_link::Column::Id.eq(id));
-    link.one(connection).await?.ok_or(Error::JoinLinkEnded)?;
-    require_no_return(connection, offer, now).await
+    link.one(connection).await?.map(drop).ok_or(Error::JoinLinkEnded)
 }
 
 /// Lets the pending invitations of a locked link expire if it is full. Otherwise they would be in the way of others.
@@ -124,62 +153,4 @@ impl Origins {
     pub(crate) fn has_ended(&self, link: Uuid, now: Time) -> bool {
         self.0.get(&link).is_none_or(|(link, _)| !link.is_active(now))
     }
-}
-
-/// Refuses an invitation from a link if it would bring an account back. It passes other invitations.
-pub(crate) async fn require_no_return(
-    connection: &db::Connection,
-    offer: &invitation::Model,
-    now: Time,
-) -> Result<(), Error> {
-    if offer.join_link_id.is_some() && would_bring_back(connection, offer, now).await? {
-        return Err(Error::InvitationSuperseded);
-    }
-    Ok(())
-}
-
-/// Returns true if the invitee has lost their membership or a part of the offer, at its organisation or above.
-///
-/// The time of the loss does not matter: a link is not a decision about any one person, so it cannot overrule one.
-async fn would_bring_back(
-    connection: &db::Connection,
-    offer: &invitation::Model,
-    now: Time,
-) -> Result<bool, DbErr> {
-    let person = offer.invitee_id;
-    let ended = facts::ended_memberships(connection, &[person]).await?;
-    for place in organisation::chain(connection, offer.organisation_id).await? {
-        let key = (person, place.id);
-        if facts::was_excluded(connection, key).await? {
-            return Ok(true);
-        }
-        let Some(member) = Member::read(connection, person, place.id).await? else {
-            if ended.contains(&key) {
-                return Ok(true);
-            }
-            continue;
-        };
-        let holding = member.holding();
-        let has_expired = holding.validity.expires_at.is_some_and(|end| end <= now);
-        if has_expired || holding.is_suspended {
-            return Ok(true);
-        }
-        for role in RoleKey::parse_stored(&offer.roles) {
-            if !holding.roles.has_key(&role)
-                && facts::has_lost_role(connection, key, role.as_str()).await?
-            {
-                return Ok(true);
-            }
-        }
-        let ever = Uuid::nil();
-        if let Some(application) = offer.application_id
-            && (facts::has_withdrawn_access(connection, person, place.id, application, ever)
-                .await?
-                || facts::has_reduced_access(connection, person, place.id, application, ever)
-                    .await?)
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }

@@ -28,7 +28,7 @@ pub(crate) struct Recipient {
 /// ([`Holding::accepting`]).
 ///
 /// The invitee also gets the application roles that the invitation names. If it names none, an invitee without access
-/// gets the application's default role, provided that the application has `assign_on_invite`.
+/// gets the default role that the invitation has stored.
 ///
 /// `open_invitations` are the invitee's pending and expired invitations to this organisation, which the caller has
 /// locked. Those that the grant makes unnecessary are closed.
@@ -49,7 +49,7 @@ pub(crate) async fn fulfil_invitation(
         ..offer
     };
     let other_invitations = open_invitations.without(accepted.id);
-    invitee.give(change, grantor, offer, Cause::Invitation(accepted.id, other_invitations)).await
+    invitee.give(change, grantor, offer, Cause::Invitation(accepted, other_invitations)).await
 }
 
 impl Recipient {

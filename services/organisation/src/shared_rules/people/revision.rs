@@ -93,6 +93,7 @@ impl Revision {
     pub(crate) async fn write(&self, change: &Change<'_>) -> Result<AccountEffect, DbErr> {
         let Self { before, after, .. } = self;
         let id = after.user_id;
+        super::remember_mailbox(change, before, &after.email).await?;
         let row = ActiveModel { user_id: NotSet, ..after.clone().into_active_model().reset_all() };
         let update = Entity::update_many().set(row).filter(Column::UserId.eq(id));
         update.exec(change.connection()).await?;

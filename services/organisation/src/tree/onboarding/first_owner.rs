@@ -100,6 +100,7 @@ async fn add_access(change: &Change<'_>, draft: &mut Draft) -> Result<(), Error>
     }
     draft.offer.require_registered_urls(&resolved)?;
     draft.application_roles = draft.offer.named_access(&resolved);
+    draft.default_role = draft.offer.default_access(&resolved);
     draft.gives_no_access = !resolved.gives_access();
     Ok(())
 }

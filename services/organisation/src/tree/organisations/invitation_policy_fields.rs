@@ -137,8 +137,11 @@ pub(crate) async fn require_default_application(
     application: Uuid,
     path: &str,
 ) -> Result<(), Error> {
-    if application::find_usable(connection, application, organisation).await?.is_none() {
-        let expected = Malformed("an application that the organisation can use");
+    let usable = application::find_usable(connection, application, organisation).await?;
+    // An invitation leads to its application, so it would leave out one without a redirect URL.
+    if usable.is_none_or(|usable| usable.application.redirect_urls.is_empty()) {
+        let expected =
+            Malformed("an application that the organisation can use, and that has a redirect URL");
         return Err(Fields::rejected(format!("{path}.default_application_id"), expected).into());
     }
     Ok(())

@@ -25,6 +25,7 @@ use crate::{
         audit::write::Record,
         call::Call,
         change::Change,
+        facts,
         grants::{Member, withdrawal},
         writers::{self, Outdated, Update},
     },
@@ -49,7 +50,8 @@ use crate::{
 /// Service accounts that are bound to an organisation that is no longer above lose their memberships. Under another
 /// root, the group mappings are disabled, so that the former tenant's directory grants nothing there, and no
 /// earlier removal can be undone.
-/// Only the new root's bookings count, but the roles in other limited applications stay stored. Join links end.
+/// Only the new root's bookings count, but the roles in other limited applications stay stored. Join links end, and
+/// imports stop.
 ///
 /// Events: `organisation.organisation.moved.v1`, `organisation.application_access.withdrawn.v1` for each
 /// access, `organisation.access_request.withdrawn.v1` for each request, `organisation.membership.removed.v1` for
@@ -91,6 +93,7 @@ pub(crate) async fn move_to(
     let policy = sign_in_policy::at(&change, id).await?;
     rewrite_tree(&change, &plan).await?;
     join_link::revoke_below(&change, id, change.now).await?;
+    facts::write(&change, &[facts::Kind::OrganisationMoved.about(id, change.now)]).await?;
     let new_policy = sign_in_policy::at(&change, id).await?;
     if new_policy.strictest(policy) != new_policy {
         call.require_strength(policy.strength())?;

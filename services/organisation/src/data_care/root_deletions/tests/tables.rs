@@ -13,7 +13,7 @@ testkit::on_both_databases!(a_deletion_empties_each_table_of_only_its_own_tree);
 
 /// The tables that lose all rows of the tree.
 const DELETED: &str = "access_requests access_review_items access_review_omissions access_reviews
-    application_access application_words applications bookings failed_callbacks
+    application_access application_words applications bookings failed_callbacks former_mailboxes
     group_mapping_changes group_mappings imported_memberships imported_roles invitation_import_rows invitation_imports
     invitation_words invitations join_links lapsed_memberships logos mail_queue mapped_applications membership_roles
     memberships onboardings organisation_ancestors organisation_words organisations ownerless_roots removals roles";
@@ -27,7 +27,7 @@ const DRAINED: &str =
 /// The tables about people, directories and the platform.
 const UNRELATED: &str =
     "directories directory_groups directory_losses former_subjects group_members group_queue
-    mail_progress people person_words pruned_locales repairs";
+    mail_progress mailbox_keys people person_words pruned_locales repairs";
 
 /// Rows for the tables whose use cases need much preparation. `INVITATION` is the tenant's invitation.
 const ROWS: &str = "
@@ -41,6 +41,7 @@ const ROWS: &str = "
         FROM application_access WHERE organisation_id IN (SELECT organisation_id INVITATION);
     INSERT INTO failed_callbacks
         SELECT id, id, '', id, id, '', '', search_name, 1, '', created_at, created_at, false INVITATION;
+    INSERT INTO former_mailboxes SELECT search_name, id, organisation_id INVITATION;
     INSERT INTO group_mapping_changes
         SELECT id, id, id, 1, created_at, search_name, true, '', 0, organisation_id INVITATION;
     INSERT INTO imported_memberships SELECT id, organisation_id, '' INVITATION;
@@ -52,7 +53,7 @@ const ROWS: &str = "
     INSERT INTO invitation_import_rows (id, import_id, line, email, display_name, content, state, reason,
         wrong_column, message) SELECT id, id, 1, email, '', search_name, '', '', '', '' INVITATION;
     INSERT INTO join_links
-        SELECT id, organisation_id, id, 'person', '', NULL, '', '', 1, created_at, created_at, NULL INVITATION;
+        SELECT id, organisation_id, id, 'person', '', NULL, '', '', 1, created_at, created_at, NULL, '' INVITATION;
     INSERT INTO lapsed_memberships SELECT id, organisation_id, false, '', created_at, '' INVITATION;
     INSERT INTO logos SELECT organisation_id, search_name INVITATION;
     UPDATE organisations SET logo_id = id WHERE id IN (SELECT organisation_id INVITATION);

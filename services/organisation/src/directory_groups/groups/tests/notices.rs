@@ -5,10 +5,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::E
 use testkit::TestInfra;
 
 use super::Trust;
-use crate::{
-    directory_groups::groups::mass_removal_alert, entity::person, shared_rules::people,
-    testing::whole_name,
-};
+use crate::{directory_groups::groups::mass_removal_alert, entity::person};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -25,13 +22,10 @@ testkit::on_both_databases!(
 async fn crowd(trust: &Trust, count: u128) -> Vec<Uuid> {
     let ids = Vec::from_iter((1_000..1_000 + count).map(Uuid::from_u128));
     let now = trust.fixture.now();
-    let tx = trust.fixture.service.database.begin().await.unwrap();
     for id in &ids {
-        let _ =
-            people::remember(&tx, *id, &format!("{id}@example.com"), &whole_name("Sam"), now, now)
-                .await
-                .unwrap();
+        trust.fixture.remember(*id, &format!("{id}@example.com"), "Sam", now).await;
     }
+    let tx = trust.fixture.service.database.begin().await.unwrap();
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(trust.directory))
         .filter(person::Column::UserId.is_in(ids.clone()))

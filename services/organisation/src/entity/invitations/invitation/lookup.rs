@@ -43,7 +43,7 @@ pub(crate) async fn find_pending(
     Ok(pending.map(Into::into).unwrap_or_default())
 }
 
-/// Returns the pending invitations for pairs of organisation and address.
+/// Returns the pending invitations for pairs of organisation and address, except those from join links.
 ///
 /// Makes one query, however many pairs there are.
 pub(crate) async fn find_all_pending(
@@ -53,6 +53,7 @@ pub(crate) async fn find_all_pending(
 ) -> Result<HashMap<(Uuid, String), PendingInvitation>, DbErr> {
     let pending = of_recipients(connection, recipients)
         .filter(is_in_state(api::organisation::v1::InvitationState::Pending, now))
+        .filter(Column::JoinLinkId.is_null())
         .all(connection)
         .await?;
     let entry = |it: Model| ((it.organisation_id, it.email.clone()), it.into());

@@ -75,10 +75,17 @@ pub(crate) async fn roles_not_ended(
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {
-    lock_invitees_and_read_roles(connection, &[], pairs, now).await
+    Ok(lock_invitees_and_read_roles(connection, &[], pairs, now).await?.roles)
 }
 
-/// Returns [`roles_not_ended`]. The same statement keeps the deletion of a root from erasing the invitees.
+/// The memberships of invitees that have not ended, by subject and organisation.
+#[derive(Default)]
+pub(crate) struct InvitedMembers {
+    pub roles: HashMap<(Uuid, Uuid), HashSet<Uuid>>,
+    pub ends: HashMap<(Uuid, Uuid), Time>,
+}
+
+/// Returns [`roles_not_ended`], with their ends. The same statement keeps a root's deletion from erasing the invitees.
 ///
 /// Errors: one of them is being erased already.
 pub(crate) async fn lock_invitees_and_read_roles(
@@ -86,7 +93,7 @@ pub(crate) async fn lock_invitees_and_read_roles(
     invitees: &[Uuid],
     pairs: &[(Uuid, Uuid)],
     now: Time,
-) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {
+) -> Result<InvitedMembers, DbErr> {
     let key = [membership_role::Column::SubjectId, membership_role::Column::OrganisationId];
     let held = db::by_keys::<membership_role::Entity, _>(connection, &key, pairs.iter().copied())
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)));
@@ -95,7 +102,7 @@ pub(crate) async fn lock_invitees_and_read_roles(
         .select_only()
         .columns(key)
         .column(membership_role::Column::RoleId)
-        .expr(null());
+        .column(Column::ExpiresAt);
     if !invitees.is_empty() {
         // PostgreSQL allows a lock in a union only inside a subquery.
         let marks = Query::select()
@@ -106,11 +113,14 @@ pub(crate) async fn lock_invitees_and_read_roles(
         QueryTrait::query(&mut rows).union(UnionType::All, marks);
     }
     let rows = rows.into_tuple::<(Option<Uuid>, Option<Uuid>, Option<Uuid>, Option<Time>)>();
-    let mut held = HashMap::<_, HashSet<_>>::new();
-    for (subject, organisation, role, erasing_until) in rows.all(connection).await? {
-        person::require_not_erasing(erasing_until, now)?;
-        if let Some(pair) = subject.zip(organisation) {
-            held.entry(pair).or_default().extend(role);
+    let mut held = InvitedMembers::default();
+    for (subject, organisation, role, until) in rows.all(connection).await? {
+        match subject.zip(organisation) {
+            Some(pair) => {
+                held.roles.entry(pair).or_default().extend(role);
+                held.ends.extend(until.map(|end| (pair, end)));
+            }
+            None => person::require_not_erasing(until, now)?,
         }
     }
     Ok(held)

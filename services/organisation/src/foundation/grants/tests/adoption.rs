@@ -82,7 +82,7 @@ impl World {
                 after.applications.iter().find(|one| Some(one.id) == offer.application_id);
             let has_usual_access = application.is_none_or(|application| {
                 let default = &after.roles[&application.default_role_id].key;
-                ["", default].contains(&&*offer.application_roles)
+                ["", default].contains(&offer.offered_application_roles())
                     && !self.default_setters.contains(&(application.id, inviter))
             });
             let is_chosen = (offer.roles == "user" || step.named_field() == "roles")

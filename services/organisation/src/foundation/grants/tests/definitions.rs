@@ -25,6 +25,13 @@ pub(super) async fn create_helper(by: &Account, root: &str) {
     by.roles().create_role(request).await.unwrap();
 }
 
+impl Step {
+    /// Returns the key of the role that takes the place of `helper`.
+    pub(super) fn replacement(&self) -> &'static str {
+        self.choose(0, &["user", "approver", "owner", "owner"])
+    }
+}
+
 impl World {
     /// Makes the call of a step, and returns the reason of the answer.
     pub(super) async fn redefine(&mut self, by: &Account, step: &Step, now: &Snapshot) -> String {
@@ -51,7 +58,7 @@ impl World {
                 reason(by.roles().update_role(request).await)
             }
             Kind::ReplaceRole => {
-                let key = step.choose(0, &["user", "approver", "owner", "owner"]);
+                let key = step.replacement();
                 let request =
                     DeleteRoleRequest { id, replacement: key.to_owned(), ..Default::default() };
                 let answer = by.roles().delete_role(request).await;

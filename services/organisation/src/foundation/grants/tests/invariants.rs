@@ -32,6 +32,9 @@ impl World {
         require(!["Internal", "Unknown"].contains(&answer), || "the service failed".to_owned())?;
         if answer != "OK" {
             require(before.has_rights_of(after), || "a refused call changed rights".to_owned())?;
+            require(before.offers() == after.offers(), || {
+                "a refused call changed an offer".to_owned()
+            })?;
         } else if step.kind.is_of_directory() {
             self.the_directory_changed_only_its_own(step, before, after)?;
         } else if step.kind != Kind::PassTime {
@@ -40,6 +43,10 @@ impl World {
             super::billing::nobody_got_what_is_not_booked(step, before, after)?;
             self.adopters_chose_what_they_revived(step, before, after)?;
             self.no_secret_gave_too_much(step, after)?;
+            self.shown.nobody_got_more(step, before, after)?;
+            self.nothing_is_left(step, before, after)?;
+            super::removals::a_closed_organisation_gained_nothing(before, after)?;
+            an_offer_without_dates_keeps_the_last_day(before, after)?;
             self.links.brought_nobody_back(step, before, after)?;
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
@@ -238,7 +245,9 @@ fn no_older_offer_outlasts_a_last_day(step: &Step, before: &Snapshot, after: &Sn
     let key = (step.subject, step.at);
     let end_in = |now: &Snapshot| now.memberships.get(&key).and_then(|held| held.expires_at);
     let is_earlier = |end: &_| end_in(before).is_none_or(|former| *end < former);
-    let end = end_in(after).filter(is_earlier).filter(|_| step.kind == Kind::SetValidity);
+    let end = end_in(after)
+        .filter(is_earlier)
+        .filter(|_| matches!(step.kind, Kind::SetValidity | Kind::Add));
     let Some(end) = end else { return Ok(()) };
     for offer in
         after.invitations.iter().filter(|offer| (offer.invitee_id, offer.organisation_id) == key)
@@ -251,6 +260,24 @@ fn no_older_offer_outlasts_a_last_day(step: &Step, before: &Snapshot, after: &Sn
         require(!is_open || !offer.validity().lasts_beyond(end), || {
             "an invitation outlasts a last day".to_owned()
         })?;
+    }
+    Ok(())
+}
+
+/// A new invitation has an end if its invitee has one there. One from a link ends with each membership above, too.
+fn an_offer_without_dates_keeps_the_last_day(before: &Snapshot, after: &Snapshot) -> Outcome {
+    for offer in after.invitations.iter().skip(before.invitations.len()) {
+        let end_at = |at: Uuid| before.memberships.get(&(offer.invitee_id, at))?.expires_at;
+        let is_kept = match offer.join_link_id {
+            Some(_)
+                if !before.memberships.contains_key(&(offer.invitee_id, offer.organisation_id)) =>
+            {
+                let mut ends = before.path(offer.organisation_id).into_iter().filter_map(end_at);
+                ends.all(|end| !offer.validity().lasts_beyond(end))
+            }
+            _ => offer.membership_expires_at.is_some() || end_at(offer.organisation_id).is_none(),
+        };
+        require(is_kept, || "a new invitation drops a last day".to_owned())?;
     }
     Ok(())
 }

@@ -20,12 +20,12 @@ use crate::{
 
 #[derive(Default)]
 pub(super) struct Links {
-    all: Vec<JoinLink>,
+    pub all: Vec<JoinLink>,
     /// Those that were revoked, or whose organisation was archived or moved.
     ended: BTreeSet<String>,
     /// The subject and the organisation of each loss, with the role. `None` stands for the whole membership.
     losses: BTreeSet<(Uuid, Uuid, Option<Uuid>)>,
-    /// The number of uses by people who had lost their membership there or above.
+    /// The number of uses by people who had lost their membership there, above or below.
     pub tries_to_return: usize,
 }
 
@@ -41,7 +41,8 @@ impl Links {
     }
 
     fn has_lost(&self, now: &Snapshot, subject: Uuid, at: Uuid, role: Option<Uuid>) -> bool {
-        now.path(at).into_iter().any(|place| {
+        let below = now.organisations.keys().copied().filter(|id| now.path(*id).contains(&at));
+        now.path(at).into_iter().chain(below).any(|place| {
             let is_held_again = now
                 .memberships
                 .get(&(subject, place))
@@ -70,6 +71,14 @@ impl Links {
                 let may_invite =
                     before.has(offer.inviter_id, step.at, Permission::InvitationsCreate);
                 require(may_invite, || "a link has outlived its creator's rights".to_owned())?;
+                require(!self.has_lost(before, step.subject, step.at, None), || {
+                    "a link has invited an excluded mailbox".to_owned()
+                })?;
+                let rights = before.permissions_until(step.subject, step.at, None);
+                let can_read = offer.application_id.is_none()
+                    && rights.contains(Permission::InvitationsRead)
+                    && rights.contains(Permission::InvitationsCreate);
+                require(!can_read, || "a link has invited its reader".to_owned())?;
             }
             if step.kind != Kind::Accept || step.id != offer.id {
                 continue;
@@ -121,10 +130,13 @@ impl World {
             return reason(answer.map(|link| self.links.ended.insert(link.id)));
         }
         let gateway = self.fixture.account("gateway", "sessions.forward");
-        let answer =
-            reason(use_link(&gateway, &link, &self.accounts[&step.subject].1.email, "").await);
-        self.links.tries_to_return +=
-            usize::from(answer == "OK" && self.links.has_lost(now, step.subject, step.at, None));
+        let has_lost = self.links.has_lost(now, step.subject, step.at, None);
+        let mut email = self.accounts[&step.subject].1.email.clone();
+        if has_lost && step.choose(1, &[true, false]) {
+            email = email.replace('@', "+2@");
+        }
+        let answer = reason(use_link(&gateway, &link, &email, "").await);
+        self.links.tries_to_return += usize::from(answer == "OK" && has_lost);
         answer
     }
 
@@ -162,8 +174,9 @@ impl World {
             && self.is_person(step.subject)
             && step.number.is_multiple_of(2)
         {
-            let place =
-                if after.path(step.other).contains(&step.at) { step.other } else { step.at };
+            let is_related = after.path(step.other).contains(&step.at)
+                || after.path(step.at).contains(&step.other);
+            let place = if is_related { step.other } else { step.at };
             let target: Target = (Uuid::nil(), step.subject, place);
             self.tries.extend([(Kind::CreateLink, target), (Kind::UseLink, target)]);
         }

@@ -99,11 +99,14 @@ impl Ledger {
         }
         let known = self.losses.len();
         match step.kind {
-            Kind::ChangeRole | Kind::ReplaceRole | Kind::SetDefault => {
-                self.redefined_at = self.time
-            }
+            Kind::ChangeRole | Kind::ReplaceRole => self.redefined_at = self.time,
             Kind::SetRoles | Kind::GrantAccess | Kind::Suspend | Kind::Remove | Kind::Review => {
                 self.note_loss(step, before, after);
+            }
+            Kind::RemoveFromAll => {
+                let below =
+                    before.organisations.keys().filter(|id| before.path(**id).contains(&step.at));
+                below.for_each(|&at| self.note_loss(&Step { at, ..*step }, before, after));
             }
             Kind::WithdrawAccess => {
                 self.note_loss(step, before, after);

@@ -111,7 +111,9 @@ impl World {
         before: &Snapshot,
         after: &Snapshot,
     ) -> Outcome {
-        if !step.kind.is_of_directory() && !matches!(step.kind, Kind::Remove | Kind::PassTime) {
+        if !step.kind.is_of_directory()
+            && !matches!(step.kind, Kind::Remove | Kind::RemoveFromAll | Kind::PassTime)
+        {
             return Ok(());
         }
         for (key, held) in &after.memberships {

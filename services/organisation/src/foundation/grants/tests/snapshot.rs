@@ -122,6 +122,13 @@ impl Snapshot {
             && self.roles == other.roles
     }
 
+    /// Returns the identifier and the version of each pending invitation. Timers change neither.
+    pub(super) fn offers(&self) -> Vec<(Uuid, i32)> {
+        let is_pending =
+            |offer: &&invitation::Model| offer.state_at(self.now) == invitation::State::Pending;
+        self.invitations.iter().filter(is_pending).map(|offer| (offer.id, offer.version)).collect()
+    }
+
     /// Returns the application, the subject and the organisation of each role that is held in an application.
     pub(super) fn access(&self) -> impl Iterator<Item = (Uuid, Uuid, Uuid)> {
         self.memberships.iter().flat_map(move |(&(subject, at), held)| {

@@ -21,10 +21,13 @@ pub(super) type Target = (Uuid, Uuid, Uuid);
 pub(super) enum Kind {
     Add,
     SetRoles,
+    /// Gives a role and access to an application at once, as the invitation form does for a member.
+    Promote,
     SetValidity,
     Suspend,
     Resume,
     Remove,
+    RemoveFromAll,
     Restore,
     GrantAccess,
     WithdrawAccess,
@@ -34,6 +37,8 @@ pub(super) enum Kind {
     Reissue,
     Renew,
     Accept,
+    Upload,
+    StartImport,
     CreateLink,
     UseLink,
     RevokeLink,
@@ -45,6 +50,7 @@ pub(super) enum Kind {
     ChangeRole,
     ReplaceRole,
     SetDefault,
+    SetDefaultRole,
     Rotate,
     Archive,
     Move,
@@ -63,13 +69,15 @@ pub(super) enum Kind {
 }
 
 /// Each kind of step, and how often it is drawn.
-const WEIGHTS: [(Kind, usize); 39] = [
+const WEIGHTS: [(Kind, usize); 44] = [
     (Kind::Add, 8),
     (Kind::SetRoles, 7),
+    (Kind::Promote, 2),
     (Kind::SetValidity, 6),
     (Kind::Suspend, 2),
     (Kind::Resume, 4),
     (Kind::Remove, 3),
+    (Kind::RemoveFromAll, 2),
     (Kind::Restore, 3),
     (Kind::GrantAccess, 4),
     (Kind::WithdrawAccess, 4),
@@ -79,6 +87,8 @@ const WEIGHTS: [(Kind, usize); 39] = [
     (Kind::Reissue, 2),
     (Kind::Renew, 7),
     (Kind::Accept, 4),
+    (Kind::Upload, 2),
+    (Kind::StartImport, 1),
     (Kind::CreateLink, 2),
     (Kind::UseLink, 4),
     (Kind::RevokeLink, 1),
@@ -90,6 +100,7 @@ const WEIGHTS: [(Kind, usize); 39] = [
     (Kind::ChangeRole, 1),
     (Kind::ReplaceRole, 1),
     (Kind::SetDefault, 1),
+    (Kind::SetDefaultRole, 1),
     (Kind::Rotate, 1),
     (Kind::Archive, 2),
     (Kind::Move, 2),
@@ -198,7 +209,9 @@ impl World {
                 *subject == id && now.organisations[at].root_id == root
             };
             match kind {
-                Kind::Add | Kind::Invite => held.is_none() && now.memberships.keys().any(in_root),
+                Kind::Add | Kind::Invite | Kind::Upload => {
+                    held.is_none() && now.memberships.keys().any(in_root)
+                }
                 _ => held.is_some(),
             }
         });
@@ -288,6 +301,21 @@ impl World {
                 let visitor = *self.dice.pick(&people);
                 self.links.organisations().map(|at| (Uuid::nil(), visitor, at)).collect()
             }
+            Kind::StartImport => self.uploads.clone(),
+            // Most such removals are at the root, of people for whom something waits.
+            Kind::RemoveFromAll if self.dice.roll(4) > 0 => {
+                let root_of =
+                    |offer: &invitation::Model| now.organisations[&offer.organisation_id].root_id;
+                let invitees = now.open_invitations();
+                invitees.map(|offer| (Uuid::nil(), offer.invitee_id, root_of(offer))).collect()
+            }
+            // Some people are added while an invitation waits for them.
+            Kind::Add if self.dice.roll(4) == 0 => {
+                let invitees = now.open_invitations();
+                invitees
+                    .map(|offer| (Uuid::nil(), offer.invitee_id, offer.organisation_id))
+                    .collect()
+            }
             Kind::Remove if self.dice.roll(3) > 0 => Vec::new(),
             Kind::Remove | Kind::Rotate => {
                 vec![(Uuid::nil(), self.credential.0, self.credential.1)]
@@ -335,12 +363,15 @@ impl World {
             | Kind::Suspend
             | Kind::Resume
             | Kind::Remove
+            | Kind::RemoveFromAll
             | Kind::Restore => self.change_membership(by, step).await,
             Kind::GrantAccess | Kind::WithdrawAccess | Kind::Invite | Kind::Request => {
                 let application = step.application(now);
                 self.offer(by, step, application.unwrap_or(&now.applications[0]).id.to_string())
                     .await
             }
+            Kind::Promote => super::shown::promote(by, step, now).await,
+            Kind::Upload | Kind::StartImport => self.call_import(by, step, now).await,
             Kind::Edit | Kind::TakeOver => adoption::call(by, step).await,
             Kind::CreateLink | Kind::UseLink | Kind::RevokeLink => {
                 self.call_link(by, step, now).await
@@ -414,13 +445,13 @@ impl World {
                     })
                     .await,
             ),
-            Kind::Remove => reason(
+            Kind::Remove | Kind::RemoveFromAll => reason(
                 client
                     .remove_membership(RemoveMembershipRequest {
                         organisation_id,
                         user_id,
                         request_id,
-                        recursive: false,
+                        recursive: step.kind == Kind::RemoveFromAll,
                     })
                     .await,
             ),
@@ -524,14 +555,18 @@ async fn change_organisation(by: &Account, step: &Step, now: &Snapshot) -> Strin
             set_policy(by, &id, SignInPolicy { sign_in_factor, phone_number, password_accounts: 0 })
                 .await
         }
-        Kind::SetApprovals => {
+        Kind::SetApprovals | Kind::SetDefaultRole => {
             let policy = InvitationPolicy {
                 approval_required: !place.approval_required,
+                default_role: step.choose(0, &["user", "approver", "admin"]).to_owned(),
                 ..Default::default()
             };
             let organisation =
                 Some(Organisation { id, invitation_policy: Some(policy), ..Default::default() });
-            let update_mask = mask(&["invitation_policy.approval_required"]);
+            let update_mask = match step.kind {
+                Kind::SetApprovals => mask(&["invitation_policy.approval_required"]),
+                _ => mask(&["invitation_policy.default_role"]),
+            };
             reason(
                 client
                     .update_organisation(UpdateOrganisationRequest {
@@ -601,7 +636,7 @@ impl Kind {
     fn permission(self) -> Permission {
         match self {
             Self::Approve | Self::GrantAccess | Self::Remove => Permission::ApplicationsGrant,
-            Self::Review => Permission::MembersRemove,
+            Self::Review | Self::RemoveFromAll => Permission::MembersRemove,
             Self::Move => Permission::OrganisationsMove,
             Self::Rotate => Permission::OwnersManage,
             Self::Edit | Self::TakeOver => Permission::InvitationsUpdate,

@@ -2,6 +2,7 @@
 
 mod checking;
 mod dates;
+mod defaults;
 mod orphans;
 mod taking;
 mod undoing;

@@ -89,11 +89,15 @@ pub(crate) async fn build_protos(
         let mut sees_only_own = false;
         if let Some((call, rights)) = &caller {
             let is_own = inviters_own::applies(call, rights, offer.inviter_id);
-            invitation.may_revoke = is_own || rights.allow(Permission::InvitationsRevoke);
+            let as_revoker = rights.clone().for_action(kernel::AuditAction::InvitationsRevoke);
+            invitation.may_revoke = is_own || as_revoker.allow(Permission::InvitationsRevoke);
             sees_only_own = is_own && !rights.allow(Permission::InvitationsRead);
         }
-        if let Some(role) = context.assigned_role(offer) {
-            invitation.assigned_role_display_name.clone_from(&role.display_name);
+        if let Some(id) = offer.application_id
+            && context.applications.contains_key(&(offer.organisation_id, id))
+        {
+            invitation.assigned_role_display_name =
+                application_roles.names(id, offer.default_role().split_whitespace()).concat();
         }
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
@@ -161,7 +165,7 @@ impl AcceptanceContext {
     fn gives_no_access(&self, offer: &Model) -> bool {
         let Some(id) = offer.application_id else { return false };
         let usable = self.applications.get(&(offer.organisation_id, id)).map(|it| &it.application);
-        !application::admits_invitee(usable, !offer.application_roles.is_empty())
+        !application::admits_invitee(usable, !offer.offered_application_roles().is_empty())
     }
 
     /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.

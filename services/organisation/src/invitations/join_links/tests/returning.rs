@@ -21,7 +21,7 @@ testkit::on_both_databases!(
 );
 
 impl Scene {
-    async fn remove(&self, who: &Account, organisation: &str) {
+    pub(super) async fn remove(&self, who: &Account, organisation: &str) {
         let request = RemoveMembershipRequest {
             organisation_id: organisation.to_owned(),
             user_id: who.id.to_string(),

@@ -3,10 +3,7 @@ use kernel::{Duration, fold};
 use testkit::TestInfra;
 
 use super::*;
-use crate::{
-    shared_rules::people,
-    testing::{TestService, reason, violations, whole_name},
-};
+use crate::testing::{TestService, reason, violations};
 
 testkit::on_both_databases!(
     members_and_invited_people_are_listed_in_one_order,
@@ -88,19 +85,9 @@ async fn members_and_invited_people_are_listed_in_one_order(test_infra: TestInfr
 
 async fn people_are_found_by_every_word_of_their_name(test_infra: TestInfra) {
     let (fixture, owner, child) = set(test_infra).await;
-    let database = fixture.service.database.write();
     let ada = fixture.person("ada@example.com");
     let name = "Augusta Ada King-Noël, Countess of Lovelace";
-    let _ = people::remember(
-        database,
-        ada.id,
-        &ada.email,
-        &whole_name(name),
-        fixture.now(),
-        fixture.now(),
-    )
-    .await
-    .unwrap();
+    fixture.remember(ada.id, &ada.email, name, fixture.now()).await;
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: child.clone(),

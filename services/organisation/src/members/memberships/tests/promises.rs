@@ -6,7 +6,7 @@ use testkit::TestInfra;
 
 use super::*;
 use crate::{
-    invitations::tests::{accept, get as invitation, invite},
+    invitations::tests::{accept, get as invitation, invite, invite_with},
     testing::{TestService, reason},
 };
 
@@ -84,7 +84,11 @@ async fn a_member_whose_membership_ends_keeps_pending_invitations(test_infra: Te
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let end = Some(api::timestamp(fixture.now() + Duration::hours(1)));
     set_end(&owner, &root, &ada, end).await.unwrap();
-    let offered = invite(&owner, &root, &ada.email, &["approver"]).await.unwrap().id;
+    let for_longer = |offer: &mut Invitation| {
+        offer.roles = vec!["approver".to_owned()];
+        offer.membership_expires_at = Some(api::timestamp(fixture.now() + Duration::days(9)));
+    };
+    let offered = invite_with(&owner, &root, &ada.email, for_longer).await.unwrap().id;
     fixture.pass(Duration::hours(2));
     while crate::members::memberships::begin_and_end::begin_and_end(&fixture.service).await.unwrap()
     {

@@ -8,7 +8,6 @@ use crate::{
     entity::{invitation, membership, organisation},
     foundation::grants::bookkeeping,
     invitations::tests::{accept, invite_with},
-    shared_rules::people,
     testing::{Account, TestService, whole_name},
 };
 
@@ -53,17 +52,7 @@ impl School {
             }
             // The others keep the name of their access token, which is that of their address.
             if ["bjo", "wan"].contains(&user) {
-                let database = fixture.service.database.write();
-                let _ = people::remember(
-                    database,
-                    who.id,
-                    &email,
-                    &whole_name(&invited.display_name),
-                    fixture.now(),
-                    fixture.now(),
-                )
-                .await
-                .unwrap();
+                fixture.remember(who.id, &email, &invited.display_name, fixture.now()).await;
             }
         }
         Self { fixture, owner, id }
@@ -121,16 +110,7 @@ async fn people_are_found_in_any_spelling_and_sorted_by_last_name(test_infra: Te
     assert!(!reindex(database.clone()).await.unwrap());
 
     let zoe = school.fixture.person("zoe.abel@example.com");
-    let _ = people::remember(
-        database.write(),
-        zoe.id,
-        &zoe.email,
-        &whole_name("Zoe King"),
-        school.fixture.now(),
-        school.fixture.now(),
-    )
-    .await
-    .unwrap();
+    school.fixture.remember(zoe.id, &zoe.email, "Zoe King", school.fixture.now()).await;
     assert_eq!(school.list("", "last_name").await[4], "zoe", "her last name is no longer known");
 }
 

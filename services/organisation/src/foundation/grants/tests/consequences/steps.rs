@@ -211,6 +211,10 @@ impl<'a> Scene<'a> {
             ["invite", role, ..] => {
                 let offer = |it: &mut Invitation| {
                     it.roles = vec![role.to_owned()];
+                    if words.ends_with(&["for", "a", "week"]) {
+                        it.membership_expires_at =
+                            Some(api::timestamp(self.start + Duration::days(7)));
+                    }
                     if let [.., "with", role] = *words {
                         it.application_id = self.id("wiki");
                         it.callback_url = "https://wiki.example.com/invitations".to_owned();

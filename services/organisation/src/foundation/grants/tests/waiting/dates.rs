@@ -18,6 +18,8 @@ testkit::on_both_databases!(
     a_last_day_withdraws_the_acceptance_that_awaits_approval,
     #[long_on_postgres]
     a_moved_member_takes_their_last_day_along,
+    an_invitation_without_dates_takes_the_last_day,
+    an_addition_with_a_last_day_ends_older_invitations,
 );
 
 /// Offers the role `admin` at the school. The dates are minutes from now.
@@ -128,4 +130,46 @@ async fn a_moved_member_takes_their_last_day_along(test_infra: TestInfra) {
     end_after(&scene, &bob, &office, 100).await;
     scene.move_member(&bob, &office, school).await;
     assert_eq!(reason(accept(&bob, &older).await), "INVITATION_REVOKED");
+}
+
+async fn an_invitation_without_dates_takes_the_last_day(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, school, .. } = &scene;
+    let bob = fixture.member("bob@example.com", school, &["user"]).await;
+    let eve = fixture.member("eve@example.com", school, &["user"]).await;
+    for who in [&bob, &eve] {
+        end_after(&scene, who, school, 1).await;
+    }
+    let end = api::timestamp(fixture.now() + Duration::minutes(1));
+    let undated = offer(&scene, &bob, None, None).await;
+    assert_eq!(get(owner, &undated).await.membership_expires_at, Some(end));
+    let next_term = offer(&scene, &eve, Some(2), None).await;
+
+    fixture.pass(Duration::minutes(3));
+    assert_eq!(reason(accept(&bob, &undated).await), "INVITATION_SUPERSEDED");
+    let shown = owner.invitations().get_invitation(GetInvitationRequest { id: undated }).await;
+    let shown = shown.unwrap().into_inner().invitation.unwrap();
+    assert_eq!(shown.diagnosis(), DiagnosisReason::InvitationExpired);
+    accept(&eve, &next_term).await.unwrap();
+    assert!(fixture.allows(&eve, school, "members.update").await, "its inviter chose a new start");
+}
+
+async fn an_addition_with_a_last_day_ends_older_invitations(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, school, .. } = &scene;
+    for (email, until, expected) in [
+        ("bob@example.com", None, InvitationState::Revoked),
+        ("eve@example.com", Some(100), InvitationState::Pending),
+    ] {
+        let person = fixture.member(email, root, &["user"]).await;
+        let older = offer(&scene, &person, None, until).await;
+        let request = CreateMembershipRequest {
+            organisation_id: school.clone(),
+            user_id: person.id.to_string(),
+            expires_at: Some(api::timestamp(fixture.now() + Duration::minutes(100))),
+            ..Default::default()
+        };
+        owner.memberships().create_membership(request).await.unwrap();
+        assert_eq!(get(owner, &older).await.state(), expected, "{email}");
+    }
 }

@@ -5,7 +5,7 @@
 use db::DbErr;
 use kernel::Uuid;
 
-use super::draft::Draft;
+use super::Draft;
 use crate::{
     Organisations,
     entity::{
