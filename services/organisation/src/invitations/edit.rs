@@ -104,7 +104,7 @@ pub(crate) async fn apply(
         updated_at: now,
         ..offer.apply_to(found.clone())
     };
-    join_links::require_to_admit(service, change, &changed, now).await?;
+    join_links::admit_until(service, change, &changed, now).await?;
     if found.keeps_inviter(call.subject) {
         if is_orphan(change, found, now).await? || is_orphan(change, &changed, now).await? {
             return Err(Error::SelfInvitation);

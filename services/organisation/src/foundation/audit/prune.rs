@@ -13,6 +13,7 @@ use crate::{
         audit_record::{Column, Entity},
         organisation::PLATFORM,
     },
+    foundation::facts,
 };
 
 /// How many records one transaction deletes.
@@ -40,6 +41,7 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
         }
 
         let last = verifier.head();
+        facts::keep_moves(&tx, &old).await?;
         audit_fact::keep(&tx, &old).await?;
         Entity::delete_many().filter(Column::Sequence.lte(last.sequence)).exec(&*tx).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);

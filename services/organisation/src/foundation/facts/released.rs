@@ -94,13 +94,16 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
             let is_move =
                 Column::Details.contains(AuditDetail::Reason(AuditReason::MemberMoved).to_string());
             let was_excluded = Expr::cust(
-                "EXISTS (SELECT 1 FROM audit_records AS earlier
+                "(EXISTS (SELECT 1 FROM audit_records AS earlier
                 WHERE earlier.target_id = audit_records.target_id AND earlier.id < audit_records.id
                     AND earlier.organisation_id = audit_records.organisation_id AND earlier.refusal = ''
                     AND earlier.action IN ('members.suspend', 'members.remove')
-                    AND earlier.details NOT LIKE '%member_moved%')",
+                    AND earlier.details NOT LIKE '%member_moved%')
+                OR EXISTS (SELECT 1 FROM audit_facts AS pruned
+                WHERE pruned.target_id = audit_records.target_id AND pruned.kind = 'member_ended'
+                    AND pruned.organisation_id = audit_records.organisation_id))",
             );
-            (is_about("membership").and(is_move).and(was_excluded.not()), vec![])
+            (did(&[MembersRemove]).and(is_move).and(was_excluded.not()), vec![])
         }
         Kind::InvitationRevoked | Kind::OrganisationMoved => return None,
         Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
@@ -218,6 +221,18 @@ pub(crate) async fn keep_access_losses(
         database.write().execute(&upsert).await?;
     }
     Ok(next)
+}
+
+/// Stores the moves among records that are being pruned. `audit_facts` keeps a move as a removal, which this excuses.
+pub(crate) async fn keep_moves(tx: &db::Connection, records: &[Model]) -> Result<(), DbErr> {
+    let reason = AuditDetail::Reason(AuditReason::MemberMoved).to_string();
+    let moves = records.iter().filter(|record| record.details.contains(&reason));
+    let people = Vec::from_iter(moves.filter_map(|record| record.target_id));
+    let moves = super::questions::about(tx, &people, &[Kind::MemberMoved]).all(tx).await?;
+    for upsert in fact::upserts(moves) {
+        tx.execute(&upsert).await?;
+    }
+    Ok(())
 }
 
 /// The access that a record is about.

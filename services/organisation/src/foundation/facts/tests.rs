@@ -33,7 +33,7 @@ pub(crate) async fn ask_each_source<T>(
     fixture: &TestService,
     ask: impl AsyncFn(&db::Connection) -> T,
 ) -> [T; 3] {
-    let mut service = fixture.service.clone();
+    let service = &fixture.service;
     let tx = service.database.begin().await.unwrap();
     tx.execute_unprepared("DELETE FROM audit_records; DELETE FROM audit_facts").await.unwrap();
     let from_facts = ask(&tx).await;
@@ -42,11 +42,17 @@ pub(crate) async fn ask_each_source<T>(
     as_if_released(fixture).await;
     let from_records = ask(service.database.read()).await;
 
+    prune_all(fixture).await;
+    [from_facts, from_records, ask(service.database.read()).await]
+}
+
+/// Prunes the whole audit log.
+pub(crate) async fn prune_all(fixture: &TestService) {
+    let mut service = fixture.service.clone();
     while seal(&service).await.unwrap() {}
     fixture.pass(Duration::seconds(1));
     service.audit_retention = Some(Duration::zero());
     retention::prune(&service).await.unwrap();
-    [from_facts, from_records, ask(service.database.read()).await]
 }
 
 async fn a_late_fact_replaces_no_newer_one(test_infra: TestInfra) {

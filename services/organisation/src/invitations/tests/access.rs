@@ -100,10 +100,11 @@ async fn the_answer_follows_the_application_until_the_invitation_is_accepted(
     assert!(!get(&owner, &above.id).await.gives_no_access);
 
     change(&owner, &shop, "assign_on_invite", |it| it.assign_on_invite = false).await;
-    assert!(get(&owner, &above.id).await.gives_no_access);
-    assert_eq!(promised(&fixture, &above, false).await, "", "a late email, or a reminder");
+    assert!(!get(&owner, &above.id).await.gives_no_access, "it keeps its role");
+    assert_eq!(promised(&fixture, &above, false).await, "Shop");
+    assert_eq!(promised(&fixture, &below, false).await, "", "a late email, or a reminder");
     fixture.pass(Duration::hours(48));
-    assert_eq!(promised(&fixture, &above, true).await, "");
+    assert_eq!(promised(&fixture, &below, true).await, "");
 }
 
 async fn an_inviter_does_not_learn_that_the_invitee_has_access_elsewhere(test_infra: TestInfra) {

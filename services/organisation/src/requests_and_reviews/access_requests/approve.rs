@@ -69,8 +69,9 @@ pub(crate) async fn approve(
     }
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
-        let invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        join_links::require_to_admit(service, &change, &invitation, change.now).await?;
+        let mut invitation = invitation.ok_or(Error::InvitationNotFound)?;
+        invitation
+            .end_by(join_links::admit_until(service, &change, &invitation, change.now).await?);
         fulfil_invitation(&change, &invitation, &grantor, offer, offered).await?;
     } else {
         let subject = found.requester_id;

@@ -34,7 +34,9 @@ pub(super) async fn write(
                 if matches!(cause, Cause::MemberMove(_)) {
                     let earlier = facts::find_departures(change, &[subject]).await?;
                     if !earlier.get(&(subject, organisation)).is_some_and(|it| it.was_excluded()) {
-                        add(Kind::MemberMoved);
+                        // It has the time of its audit record, whose identifier it takes when that is pruned.
+                        let kind = Kind::MemberMoved;
+                        all.push(Fact { kind, subject, organisation, at: change.now });
                     }
                 }
             }

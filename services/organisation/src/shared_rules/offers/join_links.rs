@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-pub(crate) use self::exclusions::{admit_until, require_to_admit};
+pub(crate) use self::exclusions::admit_until;
 use crate::{
     Organisations,
     domain::{
@@ -66,7 +66,7 @@ pub(crate) async fn require_to_send(
 ) -> Result<(), Error> {
     let Some(id) = offer.join_link_id else { return Ok(()) };
     require_active(service, connection, id).await?;
-    require_to_admit(service, connection, offer, service.clock.now()).await
+    admit_until(service, connection, offer, service.clock.now()).await.map(drop)
 }
 
 /// Requires that a link has not ended, and that links are turned on.

@@ -13,7 +13,8 @@ use crate::{
     Organisations,
     data_care::copies::users::{Trigger, follow},
     entity::{fact, former_mailbox},
-    invitations::tests::{accept, get, invite, policy, reissue},
+    foundation::facts,
+    invitations::tests::{accept, get, invite, membership_of, policy, reissue},
     testing::{Account, reason},
 };
 
@@ -25,7 +26,7 @@ testkit::on_both_databases!(
     a_personal_invitation_replaces_one_from_a_link,
     a_link_admits_nobody_who_can_read_it,
     a_link_takes_the_earliest_last_day_above,
-    a_later_last_day_or_loss_stops_an_acceptance_and_its_approval,
+    a_later_last_day_or_loss_counts_at_acceptance_and_approval,
 );
 
 impl Scene {
@@ -130,6 +131,7 @@ async fn a_loss_below_counts_and_a_move_does_not(test_infra: TestInfra) {
     scene.remove(&moved_leaver, &office).await;
     scene.is_ignored(&scene.link().await, &suspended.email).await;
 
+    facts::tests::prune_all(fixture).await;
     let scene = Scene { school: root.clone(), ..scene };
     let of_trust = create(&scene.owner, scene.request()).await.unwrap();
     for who in [&leaver, &moved_leaver, &suspended] {
@@ -244,15 +246,17 @@ async fn a_link_takes_the_earliest_last_day_above(test_infra: TestInfra) {
     }
 }
 
-async fn a_later_last_day_or_loss_stops_an_acceptance_and_its_approval(test_infra: TestInfra) {
+async fn a_later_last_day_or_loss_counts_at_acceptance_and_approval(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, root, school, .. } = &scene;
     let link = scene.link().await;
     let guest = fixture.member("guest@school.example", root, &["user"]).await;
     let second = fixture.person("guest+2@school.example");
     let invited = scene.invited(&link, &second.email).await;
-    scene.end_after(&guest, root, 30).await;
-    assert_eq!(reason(accept(&second, &invited.id).await), "INVITATION_SUPERSEDED");
+    let end = scene.end_after(&guest, root, 30).await.expires_at;
+    accept(&second, &invited.id).await.unwrap();
+    let (member, _) = membership_of(fixture, &second, school).await.unwrap();
+    assert_eq!(member.expires_at.map(api::timestamp), end);
 
     let permanent = fixture.member("permanent@school.example", school, &["user"]).await;
     fixture.grant(&permanent, root.parse().unwrap(), &["user"]).await;

@@ -19,20 +19,9 @@ use crate::{
     },
 };
 
-/// Refuses an invitation from a link that [`admit_until`] refuses, or that lasts longer. It passes other invitations.
-pub(crate) async fn require_to_admit(
-    service: &Organisations,
-    connection: &db::Connection,
-    offer: &invitation::Model,
-    now: Time,
-) -> Result<(), Error> {
-    match admit_until(service, connection, offer, now).await? {
-        Some(end) if offer.validity().lasts_beyond(end) => Err(Error::InvitationSuperseded),
-        _ => Ok(()),
-    }
-}
-
 /// Returns the last day of a membership that begins by a link: the earliest that the mailbox has above or below.
+///
+/// It passes an invitation that is not from a link.
 ///
 /// Errors: the invitation would undo a loss, or its invitee can read the link.
 pub(crate) async fn admit_until(

@@ -66,7 +66,12 @@ async fn a_lost_application_role_is_no_longer_offered(test_infra: TestInfra) {
     let as_chief = Application { default_role: "chief".to_owned(), ..Default::default() };
     scene.change_application(owner, as_chief, &["default_role"]).await.unwrap();
     scene.grant(ada, root, &["viewer"]).await.unwrap();
-    assert!(scene.is_revoked(&named).await && scene.is_revoked(&by_default).await);
+    assert!(scene.is_revoked(&named).await);
+    assert!(!scene.is_revoked(&by_default).await, "it offers the earlier default");
+    for roles in [["user"], ["viewer"]] {
+        scene.grant(ada, root, &roles).await.unwrap();
+    }
+    assert!(scene.is_revoked(&by_default).await);
 
     let without_permissions = scene.offer(owner, school, &ada.email, "user", &["viewer"]).await;
     scene.create_clerk().await;
