@@ -135,6 +135,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
             if answer == "OK" {
                 world.note_shown(&step, &before, &after);
                 world.plan_after_closing(&before, &after);
+                world.plan_after_leaving(&step, &before, &after);
             }
             world.note_for_links(&step, &before, &after);
             world.note_lapses(&step, &before, &after);

@@ -71,8 +71,8 @@ impl World {
             }
             _ => {
                 let application = step.application(now).unwrap_or(&now.applications[0]);
-                let default_role = step.application_role().to_owned();
-                let is_change = now.roles[&application.default_role_id].key != default_role;
+                let is_user = now.roles[&application.default_role_id].key == "user";
+                let default_role = if is_user { "chief" } else { "user" }.to_owned();
                 let id = application.id.to_string();
                 let request = UpdateApplicationRequest {
                     application: Some(Application { id, default_role, ..Default::default() }),
@@ -80,7 +80,7 @@ impl World {
                     ..Default::default()
                 };
                 let answer = by.applications().update_application(request).await;
-                if answer.is_ok() && is_change {
+                if answer.is_ok() {
                     self.default_setters.insert((application.id, step.actor));
                 }
                 reason(answer)

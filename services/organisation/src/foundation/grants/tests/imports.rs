@@ -35,7 +35,10 @@ impl World {
             }
             return reason(answer);
         }
-        let application = step.application(now).unwrap_or(&now.applications[0]).id;
+        // Only the applications of roots assign their default role.
+        let root = now.organisations[&step.at].root_id;
+        let own = now.applications.iter().find(|application| application.organisation_id == root);
+        let application = own.unwrap_or(&now.applications[0]).id;
         let defaults = Invitation { application_id: application.to_string(), ..Default::default() };
         let request = CreateInvitationImportRequest {
             organisation_id: step.at.to_string(),

@@ -78,4 +78,18 @@ impl World {
             self.tries.push_back((Kind::RemoveFromAll, (Uuid::nil(), *subject, root)));
         }
     }
+
+    /// After a person has lost their last membership in a root, plans that they are invited, and removed from all.
+    pub(super) fn plan_after_leaving(&mut self, step: &Step, before: &Snapshot, after: &Snapshot) {
+        let root = after.organisations[&step.at].root_id;
+        let is_theirs = |(subject, at): &&(Uuid, Uuid)| {
+            *subject == step.subject && after.organisations[at].root_id == root
+        };
+        if let Some(&(subject, at)) = before.memberships.keys().find(is_theirs)
+            && !after.memberships.keys().any(|key| is_theirs(&key))
+        {
+            let invite = (Kind::Invite, (Uuid::nil(), subject, at));
+            self.tries.extend([invite, (Kind::RemoveFromAll, (Uuid::nil(), subject, root))]);
+        }
+    }
 }

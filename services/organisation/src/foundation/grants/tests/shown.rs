@@ -117,9 +117,7 @@ impl World {
                 source.map_or_else(|| roles_of_invitation(before, offer), |id| shown[&id].clone());
             shown.insert(offer.id, roles);
             let accept = (Kind::Accept, (offer.id, offer.invitee_id, offer.organisation_id));
-            if step.kind == Kind::StartImport {
-                self.tries.push_back(accept);
-            } else if let Some(application) =
+            if let Some(application) =
                 offer.application_id.filter(|_| offer.application_roles.is_empty())
             {
                 let root = after.organisations[&offer.organisation_id].root_id;
