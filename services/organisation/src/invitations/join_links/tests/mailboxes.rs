@@ -63,7 +63,7 @@ async fn another_account_of_an_excluded_mailbox_stays_out(test_infra: TestInfra)
     let refresh = async |who: &Account| {
         follow(&fixture.service, who.id, Trigger::Refresh).await.unwrap();
     };
-    let early = scene.join(&first, "early@school.example").await;
+    let early = fixture.member("early@school.example", school, &["pupil"]).await;
     let harmless = scene.join(&first, "harmless@school.example").await;
     for (who, private) in [(&early, "early@home.example"), (&harmless, "harmless@home.example")] {
         fixture.change_address(who, private);
@@ -79,8 +79,8 @@ async fn another_account_of_an_excluded_mailbox_stays_out(test_infra: TestInfra)
     let request = AcceptInvitationRequest { id: invited.id, link_token, ..Default::default() };
     quick.invitations().accept_invitation(request).await.unwrap();
     let tagged = scene.join(&first, "tagged+1@school.example").await;
-    let renamed = scene.join(&first, "renamed@school.example").await;
-    let erased = scene.join(&first, "erased@school.example").await;
+    let renamed = fixture.member("renamed@school.example", school, &["pupil"]).await;
+    let erased = fixture.member("erased@school.example", school, &["pupil"]).await;
     for who in [&early, &quick, &tagged, &renamed, &erased] {
         scene.suspend(who, school).await;
     }
