@@ -167,7 +167,7 @@ async fn a_role_of_the_same_name_in_another_tenant_is_not_offered() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_member_becomes_an_administrator_after_a_question_and_with_all_that_was_ticked() {
+async fn a_member_becomes_an_administrator_only_after_a_question() {
     let trust = Trust::new().await;
     let oakwood = &trust.schools[1];
     trust.add_ada(oakwood).await;

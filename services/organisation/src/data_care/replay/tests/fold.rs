@@ -216,7 +216,7 @@ fn a_late_record_counts_only_if_the_backup_has_no_later_one() {
 }
 
 #[test]
-fn the_holders_of_a_deleted_role_are_a_task_only_if_the_deletion_did_not_finish() {
+fn only_an_unfinished_deletion_of_a_role_is_a_task() {
     let holder = record(1, &format!("roles.delete membership;role={ADA};removed_roles=a"));
     let standing = |plan: Plan| {
         Vec::from_iter(plan.entries.keys().filter(|loss| plan.standing(loss).is_some()).cloned())

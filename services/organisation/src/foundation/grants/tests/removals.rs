@@ -36,6 +36,7 @@ pub(super) fn a_closed_organisation_gained_nothing(before: &Snapshot, after: &Sn
 
 impl World {
     /// (n) After an owner's removal from all, the person has no invitation in the subtree, and only memberships of groups.
+    /// If groups give all their memberships, the removal is refused everywhere, and changes nothing.
     pub(super) fn nothing_is_left(
         &self,
         step: &Step,
@@ -50,17 +51,24 @@ impl World {
         }
         let is_meant =
             |subject: Uuid, at: Uuid| subject == step.subject && after.path(at).contains(&step.at);
-        let mut invitations =
-            after.invitations.iter().filter(|offer| offer.state_at(after.now) == State::Pending);
-        require(
-            !invitations.any(|offer| is_meant(offer.invitee_id, offer.organisation_id)),
-            || "an invitation has outlived a removal from all".to_owned(),
-        )?;
+        let count_in = |now: &Snapshot| {
+            now.memberships.keys().filter(|(subject, at)| is_meant(*subject, *at)).count()
+        };
         let due = self.directory.due(after);
         let mut memberships =
             after.memberships.keys().filter(|(subject, at)| is_meant(*subject, *at));
         require(memberships.all(|key| due.contains_key(key)), || {
             "a membership has outlived a removal from all".to_owned()
+        })?;
+        if count_in(after) > 0 && count_in(after) == count_in(before) {
+            return require(before.offers() == after.offers(), || {
+                "a removal that was refused everywhere has changed an offer".to_owned()
+            });
+        }
+        let mut invitations =
+            after.invitations.iter().filter(|offer| offer.state_at(after.now) == State::Pending);
+        require(!invitations.any(|offer| is_meant(offer.invitee_id, offer.organisation_id)), || {
+            "an invitation has outlived a removal from all".to_owned()
         })
     }
 

@@ -93,7 +93,7 @@ impl World {
                 roles_of(before, &link.roles.join(" "), link.application_id.parse().ok(), &access);
             shown.insert(link.id.parse().unwrap(), roles);
         }
-        // Whoever replaces a role chooses the new one for all its offers.
+        // The caller who replaces a role has chosen the new one for all its offers.
         if step.kind == Kind::ReplaceRole {
             let helper = (None, "helper".to_owned());
             for roles in shown.values_mut().filter(|roles| roles.contains(&helper)) {
