@@ -199,11 +199,6 @@ impl Model {
         Validity { valid_from: self.membership_valid_from, expires_at: self.membership_expires_at }
     }
 
-    /// Shortens the offered membership, if it would last beyond this end.
-    pub(crate) fn end_by(&mut self, end: Option<Time>) {
-        self.membership_expires_at = self.membership_expires_at.into_iter().chain(end).min();
-    }
-
     /// Returns the invitation for an answer to a caller who may read its callback, or has just set it.
     pub(crate) fn showing_callback(self) -> Self {
         Self { platform_callback_hash: None, ..self }

@@ -13,7 +13,6 @@ use crate::{
         audit_record::{Column, Entity},
         organisation::PLATFORM,
     },
-    foundation::facts,
 };
 
 /// How many records one transaction deletes.
@@ -41,7 +40,6 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
         }
 
         let last = verifier.head();
-        facts::keep_moves(&tx, &old).await?;
         audit_fact::keep(&tx, &old).await?;
         Entity::delete_many().filter(Column::Sequence.lte(last.sequence)).exec(&*tx).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);

@@ -91,8 +91,6 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
         // No single record shows it: see `last_reduction`.
         Kind::AccessReduced(_) | Kind::TimeLost => return None,
         Kind::MemberMoved => {
-            let is_move =
-                Column::Details.contains(AuditDetail::Reason(AuditReason::MemberMoved).to_string());
             let was_excluded = Expr::cust(
                 "(EXISTS (SELECT 1 FROM audit_records AS earlier
                 WHERE earlier.target_id = audit_records.target_id AND earlier.id < audit_records.id
@@ -103,7 +101,7 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
                 WHERE pruned.target_id = audit_records.target_id AND pruned.kind = 'member_ended'
                     AND pruned.organisation_id = audit_records.organisation_id))",
             );
-            (did(&[MembersRemove]).and(is_move).and(was_excluded.not()), vec![])
+            (did(&[MembersRemove]).and(is_move()).and(was_excluded.not()), vec![])
         }
         Kind::InvitationRevoked | Kind::OrganisationMoved => return None,
         Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
@@ -223,16 +221,31 @@ pub(crate) async fn keep_access_losses(
     Ok(next)
 }
 
-/// Stores the moves among records that are being pruned. `audit_facts` keeps a move as a removal, which this excuses.
-pub(crate) async fn keep_moves(tx: &db::Connection, records: &[Model]) -> Result<(), DbErr> {
-    let reason = AuditDetail::Reason(AuditReason::MemberMoved).to_string();
-    let moves = records.iter().filter(|record| record.details.contains(&reason));
-    let people = Vec::from_iter(moves.filter_map(|record| record.target_id));
-    let moves = super::questions::about(tx, &people, &[Kind::MemberMoved]).all(tx).await?;
-    for upsert in fact::upserts(moves) {
-        tx.execute(&upsert).await?;
+/// Stores the moves that pruning up to this time would turn into losses, because `audit_facts` keeps them as removals.
+pub(crate) async fn keep_moves(database: &db::Database, until: Time) -> Result<(), DbErr> {
+    let mut after = Uuid::nil();
+    loop {
+        let old = Entity::find()
+            .filter(Column::Action.eq(MembersRemove.as_str()))
+            .filter(is_move())
+            .filter(Column::Id.gt(after))
+            .filter(Column::Id.lt(first_id(until)))
+            .order_by_asc(Column::Id);
+        let batch = old.limit(BATCH).all(database.read()).await?;
+        let Some(last) = batch.last() else { return Ok(()) };
+        after = last.id;
+        let people = Vec::from_iter(batch.iter().filter_map(|record| record.target_id));
+        let moves = super::questions::about(database.read(), &people, &[Kind::MemberMoved]);
+        for moved in moves.all(database.read()).await? {
+            for upsert in fact::upserts(vec![moved]) {
+                database.write().execute(&upsert).await?;
+            }
+        }
     }
-    Ok(())
+}
+
+fn is_move() -> Expr {
+    Column::Details.contains(AuditDetail::Reason(AuditReason::MemberMoved).to_string())
 }
 
 /// The access that a record is about.

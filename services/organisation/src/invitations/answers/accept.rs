@@ -93,7 +93,7 @@ pub(crate) async fn accept(
         evaluate(&change, &accepted, &inviter).await?;
     // A join link is a shared link with which people request their own invitation. It must not give back a membership
     // or role that the invitee has lost. That was checked when they used the link, but may have changed since.
-    accepted.end_by(join_links::admit_until(service, &change, &accepted, change.now).await?);
+    join_links::admit(&change, &mut accepted).await?;
     // The account's address may have changed since the invitation. The policy must allow the new address, too.
     let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
     if email != accepted.email {

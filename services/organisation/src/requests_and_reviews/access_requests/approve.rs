@@ -70,8 +70,7 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let mut invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        invitation
-            .end_by(join_links::admit_until(service, &change, &invitation, change.now).await?);
+        join_links::admit(&change, &mut invitation).await?;
         fulfil_invitation(&change, &invitation, &grantor, offer, offered).await?;
     } else {
         let subject = found.requester_id;

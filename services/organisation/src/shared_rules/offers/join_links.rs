@@ -69,6 +69,13 @@ pub(crate) async fn require_to_send(
     admit_until(service, connection, offer, service.clock.now()).await.map(drop)
 }
 
+/// Requires that a link admits an invitee now, and shortens their offer to a last day that they have got since.
+pub(crate) async fn admit(change: &Change<'_>, offer: &mut invitation::Model) -> Result<(), Error> {
+    let end = admit_until(change.service, change, offer, change.now).await?;
+    offer.membership_expires_at = offer.membership_expires_at.into_iter().chain(end).min();
+    Ok(())
+}
+
 /// Requires that a link has not ended, and that links are turned on.
 pub(crate) async fn require_active(
     service: &Organisations,
