@@ -189,8 +189,9 @@ async fn an_invitee_joins_through_the_form_of_another_site() {
     emmy.open(&link).await;
     emmy.sees("Sign in with Microsoft").await;
     emmy.check("invitation-providers").await;
-    let logos = "document.querySelectorAll('.google > svg, .microsoft > svg').length";
-    assert_eq!(emmy.value(logos).await, 2);
+    let google = "getComputedStyle(document.querySelector('.google'), '::before').backgroundImage";
+    assert_ne!(emmy.value(google).await, "none");
+    assert_eq!(emmy.value("document.querySelectorAll('.microsoft > svg').length").await, 1);
     let elsewhere =
         "performance.getEntriesByType('resource').filter((file) => !file.name.startsWith(origin))";
     assert_eq!(emmy.value(elsewhere).await, json!([]));
