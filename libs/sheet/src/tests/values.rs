@@ -92,6 +92,21 @@ fn the_role_member_keeps_its_earlier_names_and_yields_to_a_custom_role() {
 }
 
 #[test]
+fn the_key_of_one_role_does_not_capture_the_name_of_another() {
+    let role = |key: &str, name: &str| Role {
+        key: key.into(),
+        display_name: name.into(),
+        ..Role::default()
+    };
+    let roles = vec![role("user", "user"), role("member", "Board")];
+    for (text, key) in [("Member", None), ("member", Some("member")), ("Board", Some("member"))] {
+        let directory = Directory { roles: roles.clone(), ..Directory::default() }.into();
+        let read = row(&Sheet { directory, ..with_cell("role", text) });
+        assert_eq!(read.map(|row| row.invitation.roles.join(" ")).as_deref(), key, "{text}");
+    }
+}
+
+#[test]
 fn an_unreadable_role_refuses_its_row_unless_the_column_is_left_out() {
     for text in ["Standard Benutzer", "User Administrator", "Coach", ","] {
         let sheet = with_cell("[Rolle]", text);
