@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::GroupMapping;
-use kernel::{Fields, Malformed, parse_id};
+use kernel::{AuditAction, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
 
 use crate::{
@@ -29,6 +29,8 @@ pub(super) struct Draft {
     roles: Vec<RoleKey>,
     /// The position in the request and the roles of each application.
     applications: BTreeMap<Uuid, (usize, Vec<RoleKey>)>,
+    /// True if it only takes rights away from a stored mapping. An archived organisation does not refuse that.
+    pub is_narrowing: bool,
 }
 
 impl Draft {
@@ -60,8 +62,22 @@ impl Draft {
             organisation: organisation?,
             roles: roles?,
             applications,
+            is_narrowing: false,
         };
         fields.violations().is_empty().then_some(draft)
+    }
+
+    /// Returns true if another draft names the same organisation and each of these roles.
+    pub(super) fn is_within(&self, other: &Self) -> bool {
+        // An empty list stands for today's default, which the other draft may not have.
+        let are_among = |keys: &[RoleKey], all: &[RoleKey]| {
+            !keys.is_empty() && keys.iter().all(|key| all.contains(key))
+        };
+        self.organisation == other.organisation
+            && are_among(&self.roles, &other.roles)
+            && self.applications.iter().all(|(id, (_, keys))| {
+                other.applications.get(id).is_some_and(|(_, all)| are_among(keys, all))
+            })
     }
 
     /// Returns the group that has the draft's name now.
@@ -82,6 +98,9 @@ impl Draft {
     ) -> Result<Holding, Error> {
         organisation::lock_roles(change, self.organisation, false).await?;
         let mut rights = call.rights(change, self.organisation, change.now).await?;
+        if self.is_narrowing {
+            rights = rights.for_action(AuditAction::MembersUpdate);
+        }
         rights.require(Permission::MembersUpdate)?;
         let among = role::assignable_at(self.organisation);
         let roles = role::find(change, among, "group_mapping.roles", &self.roles).await?;

@@ -51,11 +51,15 @@ pub(crate) async fn update(
     if mask.has("applications") {
         after.applications = wanted.applications;
     }
-    let Some(draft) = Draft::parse(&mut fields, &after) else { return Err(Error::Invalid(fields)) };
+    let Some(mut draft) = Draft::parse(&mut fields, &after) else {
+        return Err(Error::Invalid(fields));
+    };
 
     let stored = before.row.clone().into_enabled();
     let keeps_group =
         draft.group_name.to_lowercase() == stored.folded_name && !mask.has("group_id");
+    let earlier = Draft::parse(&mut Fields::default(), &before.shown);
+    draft.is_narrowing = keeps_group && earlier.is_some_and(|earlier| draft.is_within(&earlier));
     let directory = before.row.directory_id;
     let named = draft.find_group(&change, directory).await?;
     let group = stored.group_id.filter(|_| keeps_group).or(named);

@@ -3,7 +3,7 @@
 use api::organisation::v1::*;
 use testkit::TestInfra;
 
-use super::{Trust, texts, with_access};
+use super::{Trust, texts, update_mapping, with_access};
 use crate::{
     Exporter,
     applications::tests as applications,
@@ -23,6 +23,8 @@ testkit::on_both_databases!(
     a_mapping_takes_over_the_roles_of_a_deleted_directory,
     #[long_on_postgres]
     an_archived_organisation_gives_no_new_rights_until_it_is_restored,
+    #[long_on_postgres]
+    the_mapping_of_an_archived_organisation_can_only_be_narrowed,
     #[long_on_postgres]
     groups_only_take_rights_away_while_the_root_is_suspended,
     #[long_on_postgres]
@@ -208,6 +210,30 @@ async fn an_archived_organisation_gives_no_new_rights_until_it_is_restored(test_
     );
     trust.owner.organisations().restore_organisation(request).await.unwrap();
     assert_eq!(held().await, ["admin*", "admin* user*", "none"]);
+}
+
+async fn the_mapping_of_an_archived_organisation_can_only_be_narrowed(test_infra: TestInfra) {
+    let mut trust = Trust::new(test_infra).await;
+    trust.root = trust.fixture.organisation(&trust.owner, "Hillside", &trust.root).await;
+    let application = trust.application().await;
+    let ada = trust.person("ada").await;
+    trust.group("Heads", &[&ada]).await;
+    let mapping = trust.map("Heads", &["admin", "user"]).await;
+    let request = ArchiveOrganisationRequest { id: trust.root.clone(), ..Default::default() };
+    trust.owner.organisations().archive_organisation(request).await.unwrap();
+    let operator = trust.fixture.operator();
+
+    let narrow = GroupMapping { roles: texts(&["user"]), ..mapping };
+    for wider in [
+        GroupMapping { roles: texts(&["approver"]), ..narrow.clone() },
+        GroupMapping { group_name: "Cooks".to_owned(), ..narrow.clone() },
+        with_access(narrow.clone(), &application, &["chief"]),
+    ] {
+        assert_eq!(reason(update_mapping(&operator, wider, false).await), "ORGANISATION_ARCHIVED");
+    }
+    update_mapping(&operator, narrow, false).await.unwrap();
+    trust.fixture.follow_groups().await;
+    assert_eq!(trust.held(&ada).await, "user*");
 }
 
 async fn groups_only_take_rights_away_while_the_root_is_suspended(test_infra: TestInfra) {
