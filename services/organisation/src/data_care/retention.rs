@@ -54,8 +54,7 @@ pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
 /// Prunes behind each batch whose facts are kept, so that a run that reaches its time limit has made progress.
 async fn prune_audit_log(service: &Organisations, until: Time) -> Result<(), DbErr> {
     let mut after = Uuid::nil();
-    facts::keep_moves(&service.database, until).await?;
-    while let Some((id, at)) = facts::keep_access_losses(&service.database, after, until).await? {
+    while let Some((id, at)) = facts::keep_before_pruning(&service.database, after, until).await? {
         audit::prune::prune(service, Ord::min(at, until)).await?;
         after = id;
     }

@@ -20,7 +20,7 @@ pub(crate) use self::{
         is_overruled, is_repaired_since, is_used, losses_since, moved_since, newest_access_webhook,
         removed_applications, shaped_by, stopped_accounts, was_erased, withdrawals,
     },
-    released::{keep_access_losses, keep_moves, was_corrected},
+    released::{keep_before_pruning, was_corrected},
 };
 use crate::{
     entity::{fact, organisation::PLATFORM},

@@ -23,7 +23,7 @@ use crate::entity::{
 
 /// The newest records about one access in which a question looks for a lost role.
 const ACCESS_RECORDS: u64 = 1_000;
-/// The old records that [`keep_access_losses`] reads at once.
+/// The old records that [`keep_before_pruning`] reads at once.
 const BATCH: u64 = 200;
 
 /// Selects the records and the pruned records that show a kind of fact, in the columns of [`fact::Model`].
@@ -189,23 +189,28 @@ async fn latest_losses(
     Ok(access_losses(latest.all(connection).await?))
 }
 
-/// Stores the losses of access that pruning up to this time would hide, because `audit_facts` has no kind for them.
+/// Stores the moves and the losses of access that pruning up to this time would hide. `audit_facts` has no kind for them.
 ///
 /// It reads one batch of records. If more may follow, it returns the identifier and the time of its last one.
-pub(crate) async fn keep_access_losses(
+pub(crate) async fn keep_before_pruning(
     database: &db::Database,
     after: Uuid,
     until: Time,
 ) -> Result<Option<(Uuid, Time)>, DbErr> {
+    let moves_out = Column::Action.eq(MembersRemove.as_str()).and(is_move());
     let old = Entity::find()
-        .filter(Column::TargetKind.eq("application_access"))
+        .filter(Column::TargetKind.eq("application_access").or(moves_out))
         .filter(Column::Id.gt(after))
         .filter(Column::Id.lt(first_id(until)))
         .order_by_asc(Column::Id);
     let batch = old.limit(BATCH).all(database.read()).await?;
     let next = batch.get(BATCH as usize - 1).map(|last| (last.id, last.at));
     let accesses = BTreeSet::from_iter(batch.iter().filter_map(Access::of));
+    let moves = batch.iter().filter(|record| record.target_kind == "membership");
+    let moved = Vec::from_iter(moves.filter_map(|record| record.target_id));
     let mut losses = access_losses(batch);
+    let moves = super::questions::about(database.read(), &moved, &[Kind::MemberMoved]);
+    losses.extend(moves.all(database.read()).await?);
     // A later record shows a lost role only beside the records of this batch.
     for access in accesses {
         losses.extend(latest_losses(database.read(), access).await?);
@@ -219,29 +224,6 @@ pub(crate) async fn keep_access_losses(
         database.write().execute(&upsert).await?;
     }
     Ok(next)
-}
-
-/// Stores the moves that pruning up to this time would turn into losses, because `audit_facts` keeps them as removals.
-pub(crate) async fn keep_moves(database: &db::Database, until: Time) -> Result<(), DbErr> {
-    let mut after = Uuid::nil();
-    loop {
-        let old = Entity::find()
-            .filter(Column::Action.eq(MembersRemove.as_str()))
-            .filter(is_move())
-            .filter(Column::Id.gt(after))
-            .filter(Column::Id.lt(first_id(until)))
-            .order_by_asc(Column::Id);
-        let batch = old.limit(BATCH).all(database.read()).await?;
-        let Some(last) = batch.last() else { return Ok(()) };
-        after = last.id;
-        let people = Vec::from_iter(batch.iter().filter_map(|record| record.target_id));
-        let moves = super::questions::about(database.read(), &people, &[Kind::MemberMoved]);
-        for moved in moves.all(database.read()).await? {
-            for upsert in fact::upserts(vec![moved]) {
-                database.write().execute(&upsert).await?;
-            }
-        }
-    }
 }
 
 fn is_move() -> Expr {
