@@ -104,7 +104,13 @@ pub(crate) async fn apply(
         updated_at: now,
         ..offer.apply_to(found.clone())
     };
-    join_links::admit_until(service, change, &changed, now).await?;
+    let last_day = join_links::admit_until(service, change, &changed, now).await?;
+    let end = changed.membership_expires_at;
+    let is_too_late = last_day.is_some_and(|last_day| end.is_none_or(|end| end > last_day));
+    if is_too_late && end != found.membership_expires_at {
+        let why = "an invitation from a join link cannot outlast the person's last day above or below. Invite them personally instead";
+        return Err(Fields::rejected("invitation.membership_expires_at", why).into());
+    }
     if found.keeps_inviter(call.subject) {
         if is_orphan(change, found, now).await? || is_orphan(change, &changed, now).await? {
             return Err(Error::SelfInvitation);

@@ -242,7 +242,11 @@ async fn a_link_takes_the_earliest_last_day_above(test_infra: TestInfra) {
 
     let link = scene.link().await;
     for email in ["guest@school.example", "guest+2@school.example"] {
-        assert_eq!(scene.invited(&link, email).await.membership_expires_at, end, "{email}");
+        let invited = scene.invited(&link, email).await;
+        assert_eq!(invited.membership_expires_at, end, "{email}");
+        let endless = Invitation { membership_expires_at: None, ..invited };
+        let edit = crate::invitations::tests::update(owner, endless, &["membership_expires_at"]);
+        assert_eq!(crate::testing::violations(edit.await), ["invitation.membership_expires_at"]);
     }
 }
 

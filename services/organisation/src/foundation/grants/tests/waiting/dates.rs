@@ -2,6 +2,7 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
+use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 
 use super::{Scene, mask, texts};
@@ -20,6 +21,7 @@ testkit::on_both_databases!(
     a_moved_member_takes_their_last_day_along,
     an_invitation_without_dates_takes_the_last_day,
     an_addition_with_a_last_day_ends_older_invitations,
+    the_upgrade_gives_an_open_invitation_the_last_day,
 );
 
 /// Offers the role `admin` at the school. The dates are minutes from now.
@@ -172,4 +174,23 @@ async fn an_addition_with_a_last_day_ends_older_invitations(test_infra: TestInfr
         owner.memberships().create_membership(request).await.unwrap();
         assert_eq!(get(owner, &older).await.state(), expected, "{email}");
     }
+}
+
+async fn the_upgrade_gives_an_open_invitation_the_last_day(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, school, .. } = &scene;
+    let bob = fixture.member("bob@example.com", school, &["user"]).await;
+    let eve = fixture.member("eve@example.com", school, &["user"]).await;
+    end_after(&scene, &bob, school, 1).await;
+    let temporary = offer(&scene, &bob, None, None).await;
+    let permanent = offer(&scene, &eve, None, None).await;
+    let mut step = include_str!("../../../../migration/format_7.sql").split(';');
+    let dating = step.find(|statement| statement.contains("SET membership_expires_at")).unwrap();
+    for statement in ["UPDATE invitations SET membership_expires_at = NULL", dating] {
+        fixture.service.database.write().execute_unprepared(statement).await.unwrap();
+    }
+
+    let end = api::timestamp(fixture.now() + Duration::minutes(1));
+    assert_eq!(get(owner, &temporary).await.membership_expires_at, Some(end));
+    assert_eq!(get(owner, &permanent).await.membership_expires_at, None);
 }
