@@ -56,6 +56,7 @@ details! {
     Added(count: usize) = "added=" + count,
     AddedAccess(application: Uuid, roles: String) = "added_access=" + format!("{application}:{roles}"),
     AddedIds(users: Vec<Uuid>) = "added_ids=" + join(users),
+    AddedPermissions(keys: String) = "added_permissions=" + keys,
     /// The roles that the change has added, of the same organisation or application as [`Self::Roles`].
     AddedRoles(keys: String) = "added_roles=" + keys,
     AddedScopes(scopes: Vec<String>) = "added_scopes=" + join(scopes),
@@ -115,6 +116,7 @@ details! {
     Removed(count: usize) = "removed=" + count,
     RemovedAccess(application: Uuid, roles: String) = "removed_access=" + format!("{application}:{roles}"),
     RemovedIds(users: Vec<Uuid>) = "removed_ids=" + join(users),
+    RemovedPermissions(keys: String) = "removed_permissions=" + keys,
     RemovedRoles(keys: String) = "removed_roles=" + keys,
     RemovedScopes(scopes: Vec<String>) = "removed_scopes=" + join(scopes),
     RepeatMonths(count: i32) = "repeat_months=" + count,

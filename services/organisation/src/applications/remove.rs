@@ -28,7 +28,7 @@ use crate::{
     shared_rules::consequences::{self, Cause},
 };
 
-/// Removes an application, with its roles and all access to it.
+/// Removes an application, with its roles and all access to it. Each holder gets an audit record.
 ///
 /// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it. Applications that had
 /// it as their API are their own API again, and no longer list it. Its access URL gets a last call.
@@ -49,7 +49,7 @@ pub(crate) async fn remove(
     }
 }
 
-/// Runs one transaction. Returns `None` if it has only done one batch for a platform application.
+/// Runs one transaction. Returns `None` if it has only done one batch.
 async fn remove_step(
     service: &Organisations,
     call: &Call,
@@ -66,12 +66,17 @@ async fn remove_step(
     if protection::refuses(&change, call, protection::of(id), needed, change.now).await? {
         return Err(Error::ResourceProtected);
     }
+    if let Some(batch) = application_access::batch(&change, Access::ApplicationId.eq(id)).await? {
+        let difference = withdrawal::delete_access(&change, batch).await?;
+        consequences::apply(&change, difference, Cause::AccessBatch(id)).await?;
+        return change.commit_batch(call).await.map(|()| None);
+    }
     if found.is_of_platform() && remove_batch(&change, id).await? {
         return change.commit_batch(call).await.map(|()| None);
     }
     writers::invitations::remove_application(&change, offers_application(id), change.now).await?;
     apis::remove_from_clients(&change, &found).await?;
-    let difference = withdrawal::delete_all_access(&change, id).await?;
+    let difference = withdrawal::delete_access(&change, Access::ApplicationId.eq(id)).await?;
     consequences::apply(&change, difference, Cause::ApplicationRemoval(&found)).await?;
     writers::applications::delete(&change, id).await?;
     db::resource_keys::release(&change, id).await?;
@@ -91,13 +96,8 @@ async fn remove_step(
     change.commit(RemoveApplicationResponse {}).await.map(Some)
 }
 
-/// Ends one batch of an application's access, invitations or requests. Returns false if none of them fills a batch.
+/// Ends one batch of an application's invitations or requests. Returns false if neither fills a batch.
 async fn remove_batch(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    if let Some(batch) = application_access::batch(change, Access::ApplicationId.eq(id)).await? {
-        let difference = withdrawal::delete_access(change, batch).await?;
-        consequences::apply(change, difference, Cause::Batch(id)).await?;
-        return Ok(true);
-    }
     let offers = invitation::Entity::find().filter(offers_application(id));
     if let Some(batch) = application_access::batch_of(change, offers, Invitation::Id).await? {
         writers::invitations::remove_application(

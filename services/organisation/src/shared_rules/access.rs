@@ -22,8 +22,8 @@ use crate::{
 
 /// Replaces the roles that a locked member has in an application. The use case has required `applications.grant`.
 ///
-/// [`crate::foundation::grants::Grantor::require`] has the rules for the roles that are added. Roles that the member
-/// has can stay, whoever gave them. If the organisation requires approvals, a person must request further roles
+/// [`crate::foundation::grants::Grantor::require`] has the rules for the roles that are added. The member's present
+/// roles need no check. If the organisation requires approvals, a person must request further roles
 /// instead.
 pub(crate) async fn set_roles(
     change: &Change<'_>,
@@ -46,7 +46,7 @@ pub(crate) async fn set_roles(
         && !row.is_service_account
         && organisation::invitation_policy(change, row.organisation_id).await?.approval_required()
     {
-        rights.require_not_suspended()?;
+        rights.require_active()?;
         return Err(Error::ApprovalRequired);
     }
     if gains {

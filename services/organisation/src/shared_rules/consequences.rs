@@ -135,8 +135,10 @@ pub(crate) enum Cause<'a> {
     Renewal,
     /// An organisation moves away from applications. The condition selects the requests for them.
     Move(Expr),
-    /// One batch of the access to this platform application ends, or gets another role.
+    /// One batch of the invitations for this platform application loses it, or gets another role.
     Batch(Uuid),
+    /// One batch of the access to this application ends, before the application is removed.
+    AccessBatch(Uuid),
     /// This application is being removed.
     ApplicationRemoval(&'a application::Model),
 }
@@ -304,8 +306,12 @@ async fn derive(
             change.record(record.action(kernel::AuditAction::ApplicationsUpdate)).await?;
             webhooks::access::about_application(change, *id).await?;
         }
-        // The one record about the application stands for all members.
+        Cause::AccessBatch(id) => {
+            change.record_each(records(difference, cause)).await?;
+            webhooks::access::about_application(change, *id).await?;
+        }
         Cause::ApplicationRemoval(application) => {
+            change.record_each(records(difference, cause)).await?;
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);
             requests::withdraw(change, is_for_it, AuditReason::ApplicationRemoved).await?;
             webhooks::access::about_removal(change, application).await?;

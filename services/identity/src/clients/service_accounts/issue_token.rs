@@ -39,7 +39,7 @@ pub(crate) async fn issue_token(
             };
             let account =
                 account.inspect_err(|error| identity.log_client_failure(error, id, from))?;
-            suspended_roots::require_not_suspended(identity, &account).await?;
+            suspended_roots::require_active(identity, &account).await?;
             if account.is_api_credential() {
                 return Err(Error::ApiCredentialRefused);
             }

@@ -8,7 +8,7 @@ use crate::{Identity, accounts::users::organisation_path, entity::service_accoun
 ///
 /// It asks the organisation service, because a copy would lag behind a suspension or a move. The platform's own
 /// accounts need no call, so Usher's services can start in any order.
-pub(crate) async fn require_not_suspended(
+pub(crate) async fn require_active(
     identity: &Identity,
     account: &service_account::Model,
 ) -> Result<(), Error> {

@@ -67,6 +67,7 @@ pub(super) fn effects(
         _ if is_request => Vec::new(),
         _ if is_revoked => make(Loss::Revocation(id)),
         _ if is_invitation && has(DetailKind::State, &["accepted"]) => make(Loss::Acceptance(id)),
+        MembersRemove if is_invitation => make(Loss::Revocation(id)),
         UsersDispose | UsersErase | ServiceAccountsDelete if record.target_kind == "membership" => {
             vec![(rights, End)]
         }

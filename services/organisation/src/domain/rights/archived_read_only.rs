@@ -86,6 +86,6 @@ mod tests {
         assert_eq!(admin.require(Permission::MembersRemove), Ok(()));
         assert_eq!(admin.require_to_hold(&BuiltIn::Admin.into()), Ok(()));
         assert!(admin.require_to_hold(&BuiltIn::Owner.into()).is_err());
-        assert_eq!(admin.require_not_suspended(), Err(Denied::Archived));
+        assert_eq!(admin.require_active(), Err(Denied::Archived));
     }
 }

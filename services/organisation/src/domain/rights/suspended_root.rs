@@ -57,8 +57,8 @@ impl Rights {
             && (!self.suspended || keeps(permission, self.allow_from(self.depth, permission)))
     }
 
-    /// Refuses a change that nobody makes in a suspended root, not even the platform.
-    pub(crate) fn require_not_suspended(&self) -> Result<(), Denied> {
+    /// Refuses a gain in a suspended root or an archived organisation, even to the platform.
+    pub(crate) fn require_active(&self) -> Result<(), Denied> {
         match (self.suspended, self.archived) {
             (false, _) => Ok(()),
             (true, true) => Err(Denied::Archived),

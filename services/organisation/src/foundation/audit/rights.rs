@@ -17,6 +17,12 @@ impl Record {
             .details(without(before, after).map(AuditDetail::RemovedRoles))
     }
 
+    /// Adds the difference between two lists of permissions.
+    pub(crate) fn permission_changes(self, before: &str, after: &str) -> Self {
+        self.details(without(after, before).map(AuditDetail::AddedPermissions))
+            .details(without(before, after).map(AuditDetail::RemovedPermissions))
+    }
+
     /// Adds the difference between the roles in applications, for a record that is not about one application.
     pub(crate) fn access_changes(mut self, before: &AccessKeys, after: &AccessKeys) -> Self {
         for &id in BTreeSet::from_iter(before.keys().chain(after.keys())) {

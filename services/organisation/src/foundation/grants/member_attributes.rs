@@ -12,7 +12,7 @@ impl Grantor<'_> {
     /// Requires the right to set, change and remove a person's attributes.
     pub(crate) fn require_to_write_attributes(&self) -> Result<(), Denied> {
         self.rights.require(Permission::MembersUpdate)?;
-        self.rights.require_not_suspended()?;
+        self.rights.require_active()?;
         if self.to_self { Err(Denied::OwnAttributes) } else { Ok(()) }
     }
 

@@ -72,7 +72,7 @@ impl Grantor<'_> {
     /// Nobody grants anything in a suspended root.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
         if !offer.roles.is_empty() || !offer.access.is_empty() {
-            self.rights.require_not_suspended()?;
+            self.rights.require_active()?;
         }
         self.require_within_ceiling(offer)
     }

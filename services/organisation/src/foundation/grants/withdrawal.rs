@@ -93,7 +93,7 @@ pub(crate) async fn delete_access(
     Ok(Difference(effects.collect()))
 }
 
-/// Deletes all access to an application.
+/// Deletes all access to an application of a root that is being deleted, where nobody would read a record.
 pub(crate) async fn delete_all_access(tx: &db::Transaction, id: Uuid) -> Result<Difference, DbErr> {
     let is_to_it = application_access::Column::ApplicationId.eq(id);
     feed_queue::add_access(tx, is_to_it.clone(), None).await?;

@@ -124,7 +124,7 @@ pub(crate) async fn update(
     if rules.needs_approval(&after) {
         let policy = organisation::invitation_policy(&change, organisation).await?;
         if policy.approval_required() {
-            rights.require_not_suspended()?;
+            rights.require_active()?;
             return Err(Error::ApprovalRequired);
         }
     }

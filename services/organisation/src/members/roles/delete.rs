@@ -167,7 +167,7 @@ async fn replace_batch(
         return Ok(true);
     }
     let has_replaced = found.organisation == organisation::PLATFORM
-        && usage::replace_in_batch(change, old, new.role(), change.now).await?;
+        && usage::replace_in_batch(change, old, new.role()).await?;
     if has_replaced {
         consequences::apply(change, Difference::default(), Cause::Batch(old.owner_id)).await?;
     }

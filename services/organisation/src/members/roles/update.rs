@@ -88,7 +88,7 @@ pub(crate) async fn update(
     let gains_grantors = requested.invitable && !found.role.invitable
         || requested.given_below != found.role.given_below && requested.given_below != Some(false);
     if is_wider || gains_reach || gains_grantors || gains(&found.role, &requested) {
-        found.rights.require_not_suspended()?;
+        found.rights.require_active()?;
     }
     if call.grantor_kind() == GrantorKind::ServiceAccount
         && requested.invitable
@@ -142,8 +142,10 @@ fn record(found: &VisibleRole, changed: &role::Model) -> Record {
         record = record.detail(AuditDetail::DisplayName);
     }
     let permissions = changed.permission_keys();
-    if found.role.permission_keys() != permissions {
-        record = record.detail(AuditDetail::Permissions(permissions));
+    let before = found.role.permission_keys();
+    if before != permissions {
+        record = record.detail(AuditDetail::Permissions(permissions.clone()));
+        record = record.permission_changes(&before, &permissions);
     }
     if found.role.invitable != changed.invitable {
         record = record.detail(AuditDetail::Invitable(changed.invitable));

@@ -3,7 +3,7 @@
 //! Invitations and access requests store roles by key, and many rows contain the same text. The queries
 //! therefore read and change each distinct text once, instead of each row.
 
-use kernel::{Time, Uuid};
+use kernel::{AuditDetail, Uuid};
 use sea_orm::{
     DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr, QueryFilter as _, QuerySelect as _,
     QueryTrait as _, Select, entity::prelude::*, sea_query::Expr,
@@ -15,7 +15,7 @@ use crate::{
         access_request, ancestor, application, application_access, group_mapping, invitation,
         mapped_application, membership_role, organisation, role,
     },
-    foundation::{change::Change, facts, writers::Update},
+    foundation::{audit::write::Record, change::Change, facts, writers::Update},
 };
 
 /// The columns of an invitation that have roles of its application.
@@ -95,9 +95,11 @@ pub(crate) async fn replace(
         let offers_them = invitation::Column::OrganisationId
             .in_subquery(ancestor::subtree(root))
             .and(invitation::Column::State.eq(invitation::State::Pending))
-            .and(invitation::Column::Roles.eq(text));
+            .and(invitation::Column::Roles.eq(&text));
         let update = Update::new(invitation::Entity, offers_them, now);
-        update.set(invitation::Column::Roles, instead).exec(tx).await?;
+        let rows = update.set(invitation::Column::Roles, &instead).exec_with_returning(tx).await?;
+        let records = rows.iter().map(|row| record(row, old).role_changes(&text, &instead));
+        change.record_each(records.collect()).await?;
     }
     for text in distinct(tx, group_mapping::below(root), group_mapping::Column::Roles).await? {
         use group_mapping::Column as Mapping;
@@ -146,7 +148,7 @@ pub(crate) async fn replace_in_application(
         facts::note_shaped(change, old.owner_id).await?;
     }
     for keys in OFFERED_KEYS {
-        rename_offered(tx, offered_of_application(old.owner_id), keys, old, new, now).await?;
+        rename_offered(change, offered_of_application(old.owner_id), keys, old, new).await?;
     }
     let mappings = mapped_of_application(old.owner_id);
     for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {
@@ -163,17 +165,16 @@ pub(crate) async fn replace_in_application(
 
 /// Replaces a platform application's role in one batch of invitations or requests. Returns false if fewer are left.
 pub(crate) async fn replace_in_batch(
-    tx: &db::Transaction,
+    tx: &Change<'_>,
     old: &role::Model,
     new: &Role,
-    now: Time,
 ) -> Result<bool, DbErr> {
     use access_request::Column as Request;
     use invitation::Column as Invitation;
     for keys in OFFERED_KEYS {
         let offers = offered_of_application(old.owner_id);
         if let Some(batch) = batch_naming(tx, offers, Invitation::Id, keys, old).await? {
-            return rename_offered(tx, batch, keys, old, new, now).await.map(|()| true);
+            return rename_offered(tx, batch, keys, old, new).await.map(|()| true);
         }
     }
     let requests = requested_of_application(old.owner_id, organisation::PLATFORM);
@@ -199,22 +200,32 @@ async fn batch_naming<E: EntityTrait>(
 }
 
 async fn rename_offered(
-    tx: &db::Transaction,
+    change: &Change<'_>,
     offers: Select<invitation::Entity>,
     keys: invitation::Column,
     old: &role::Model,
     new: &Role,
-    now: Time,
 ) -> Result<(), DbErr> {
-    for text in distinct(tx, offers.clone(), keys).await? {
+    for text in distinct(change, offers.clone(), keys).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let these = offers.clone().select_only().column(invitation::Column::Id);
-        let these = these.filter(ColumnTrait::eq(&keys, text));
+        let these = these.filter(ColumnTrait::eq(&keys, &text));
         let offers_them = invitation::Column::Id.in_subquery(these.into_query());
-        let update = Update::new(invitation::Entity, offers_them, now);
-        update.set(keys, instead).exec(tx).await?;
+        let update = Update::new(invitation::Entity, offers_them, change.now);
+        let rows = update.set(keys, &instead).exec_with_returning(change).await?;
+        let before = [(old.owner_id, text)].into();
+        let after = [(old.owner_id, instead)].into();
+        let records = rows.iter().map(|row| record(row, old).access_changes(&before, &after));
+        change.record_each(records.collect()).await?;
     }
     Ok(())
+}
+
+/// Begins the record of an invitation that has offered a deleted role.
+fn record(offer: &invitation::Model, old: &role::Model) -> Record {
+    Record::of("invitation", offer.id, offer.organisation_id)
+        .invitation(offer.id)
+        .detail(AuditDetail::Role(old.id))
 }
 
 /// Returns the pending requests for the old role of people who have also requested the new one.

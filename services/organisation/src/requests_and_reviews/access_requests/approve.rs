@@ -60,7 +60,7 @@ pub(crate) async fn approve(
         settlement::lock_offered(&change, found.requester_id, found.organisation_id).await?;
     let rights = lock_both(&change, call, &found).await?;
     let offer = authorise(&change, call, &found, &rights, present_email).await?;
-    rights.require_not_suspended()?;
+    rights.require_active()?;
     let grantor = call.grantor(&rights, found.requester_id);
     let decision =
         Decision { by: Some(call.subject), reason: reason.as_str(), ..Default::default() };

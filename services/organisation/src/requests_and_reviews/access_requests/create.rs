@@ -159,7 +159,7 @@ async fn lock_caller(
     if rights.archived {
         return Err(Denied::Archived.into());
     }
-    rights.require_not_suspended()?;
+    rights.require_active()?;
     if call.is_person() || call.manages {
         Ok((rights, is_below))
     } else {

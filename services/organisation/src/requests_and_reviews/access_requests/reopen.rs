@@ -40,7 +40,7 @@ pub(crate) async fn reopen(
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let rights = membership::lock_rights(&change, call.subject, found.organisation_id, now).await?;
     require_to_decide(&change, call, &found, &rights, call.grantor_kind()).await?;
-    rights.require_not_suspended()?;
+    rights.require_active()?;
     if !found.can_be_reopened(now) {
         return Err(Error::NothingToUndo);
     }

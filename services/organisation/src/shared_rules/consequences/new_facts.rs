@@ -88,6 +88,7 @@ fn is_decision(cause: &Cause<'_>, caller: Option<Uuid>) -> bool {
         | Cause::TakeOver
         | Cause::Move(_)
         | Cause::Batch(_)
+        | Cause::AccessBatch(_)
         | Cause::ApplicationRemoval(_) => false,
     }
 }

@@ -123,9 +123,12 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
             record.invitation(accepted.id).details(accepted.join_link_id.map(AuditDetail::JoinLink))
         }
         Cause::Approval(id, _) => record.access_request(*id),
-        Cause::Founding | Cause::Groups | Cause::Import(..) | Cause::BindingLeft(_) => {
-            record.action(action_of(effect))
-        }
+        Cause::Founding
+        | Cause::Groups
+        | Cause::Import(..)
+        | Cause::BindingLeft(_)
+        | Cause::AccessBatch(_)
+        | Cause::ApplicationRemoval(_) => record.action(action_of(effect)),
         _ => record,
     }
 }

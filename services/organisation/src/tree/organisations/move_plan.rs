@@ -161,7 +161,7 @@ pub(super) async fn authorise(
     if rights.archived {
         return Err(Denied::Archived.into());
     }
-    rights.require_not_suspended()?;
+    rights.require_active()?;
     Ok(at_new)
 }
 

@@ -153,9 +153,10 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", InvitationsCorrectEmail, _) if state == "revoked" => {
             "history-invitations-revoke"
         }
-        ("invitation", ApplicationsGrantAccess, _) if state.is_empty() => {
+        ("invitation", ApplicationsGrantAccess | RolesDelete, _) if state.is_empty() => {
             "history-invitations-update"
         }
+        ("invitation", MembersRemove, _) if state.is_empty() => "history-members-remove",
 
         ("access_request", MembersSuspend, Some(MembershipEnded)) => "history-request-suspended",
         ("access_request", _, Some(MembershipEnded)) => "history-request-ended",

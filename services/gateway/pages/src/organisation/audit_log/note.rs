@@ -14,6 +14,10 @@ use super::{
 };
 use crate::organisation::settings::mails::{language_name, mail_in_words};
 
+/// The details of a role's record that name no setting.
+const NO_SETTINGS: [DetailKind; 3] =
+    [DetailKind::ByApplication, DetailKind::AddedPermissions, DetailKind::RemovedPermissions];
+
 impl Names {
     /// Says which thing a record means. Empty if its details do not tell, as in records of earlier releases.
     pub fn note(&self, action: AuditAction, record: &AuditRecord) -> Vec<Part> {
@@ -59,7 +63,7 @@ fn settings(record: &AuditRecord) -> String {
                 Some(value)
             }
             "organisation" if name == DetailKind::Logo.name() => Some(name),
-            "role" if name == DetailKind::ByApplication.name() => None,
+            "role" if NO_SETTINGS.iter().any(|kind| kind.name() == name) => None,
             "role" if name == DetailKind::AppliesBelow.name() && value == "false" => {
                 Some("applies_here")
             }

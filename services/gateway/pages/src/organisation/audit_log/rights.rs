@@ -46,8 +46,16 @@ impl Names {
             let what = self.roles_and_access(record, &roles, access);
             (!is_said && !what.text.is_empty()).then(|| fill(note, 1, &[("what", what)]))
         });
+        let permissions = [
+            ("history-note-added-permissions", DetailKind::AddedPermissions),
+            ("history-note-removed-permissions", DetailKind::RemovedPermissions),
+        ];
+        let permissions = permissions.into_iter().filter_map(|(note, kind)| {
+            let what = plain(kind.find(&record.details)?.replace(' ', ", "));
+            Some(fill(note, 1, &[("what", what)]))
+        });
         let dates = [&START, &END].into_iter().filter_map(|date| date.note(record));
-        lists.chain(dates).chain(self.join_link(record)).collect()
+        lists.chain(permissions).chain(dates).chain(self.join_link(record)).collect()
     }
 
     /// Names a join link by the time of its creation, which is in its identifier.

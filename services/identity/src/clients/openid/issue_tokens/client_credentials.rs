@@ -49,7 +49,7 @@ pub(super) async fn issue(
     if let Err(cache::RateLimited::Exceeded(retry_after)) = counted {
         return Err(Error::TooManyAttempts { retry_after });
     }
-    suspended_roots::require_not_suspended(identity, &account).await?;
+    suspended_roots::require_active(identity, &account).await?;
     if audience == OWN_AUDIENCE {
         if account.is_api_credential() {
             return Err(Error::TargetInvalid(

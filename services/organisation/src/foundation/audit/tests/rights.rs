@@ -12,7 +12,7 @@ use crate::{
     entity::{application_access::BATCH_SIZE, audit_record, membership, membership_role},
     invitations::{
         join_links,
-        tests::{invite_with, update},
+        tests::{invite_with, revoke, update},
     },
     testing::{Account, TestService, violations},
 };
@@ -23,6 +23,9 @@ testkit::on_both_databases!(
     each_holder_of_a_deleted_role_gets_a_record,
     a_role_with_many_holders_is_replaced_in_batches,
     a_filter_finds_join_links_beside_invitations,
+    a_changed_role_has_its_added_and_removed_permissions,
+    a_removed_application_has_a_record_for_each_holder,
+    a_removal_that_only_excludes_has_a_record,
 );
 
 /// Returns the details of the newest record with this action and this kind of target, in one line.
@@ -139,8 +142,12 @@ async fn each_holder_of_a_deleted_role_gets_a_record(test_infra: TestInfra) {
     let role = create_role(&owner, &root, "head", "Head of year").await;
     let mary = fixture.member("mary@example.com", &root, &["head"]).await;
     let john = fixture.member("john@example.com", &root, &["head", "user"]).await;
+    let head = |invitation: &mut Invitation| invitation.roles = vec!["head".to_owned()];
+    invite_with(&owner, &root, "eve@example.com", head).await.unwrap();
     replace_role(&owner, &role, "user").await;
 
+    let details = last(&owner, &root, "roles.delete", "invitation").await;
+    assert_eq!(details, format!("role={role};added_roles=user;removed_roles=head"));
     for (holder, added) in [(mary, "added_roles=user;"), (john, "")] {
         let filter = AuditFilter { target_id: holder.id.to_string(), ..at(&root) };
         let records = list(&owner, filter).await.unwrap();
@@ -202,4 +209,60 @@ async fn a_filter_finds_join_links_beside_invitations(test_infra: TestInfra) {
     assert_eq!(actions, ["join_links.create", "invitations.create"]);
     assert!(listed.names.contains_key(&link.id));
     assert_eq!(violations(list(&owner, filter(11)).await), ["filter.other_actions"]);
+}
+
+async fn a_changed_role_has_its_added_and_removed_permissions(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("trust").await;
+    let id = create_role(&owner, &root, "head", "Head of year").await;
+    let permissions = ["organisations.read", "members.read"].map(str::to_owned).into();
+    let request = UpdateRoleRequest {
+        role: Some(Role { id, permissions, ..Default::default() }),
+        update_mask: Some(FieldMask { paths: vec!["permissions".to_owned()] }),
+        ..Default::default()
+    };
+    owner.roles().update_role(request).await.unwrap();
+
+    let details = last(&owner, &root, "roles.update", "role").await;
+    let expected = ";added_permissions=members.read;removed_permissions=roles.manage";
+    assert!(details.ends_with(expected), "{details}");
+}
+
+async fn a_removed_application_has_a_record_for_each_holder(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("trust").await;
+    let mary = fixture.member("mary@example.com", &root, &["user"]).await;
+    let id = create(&owner, &root).await.id;
+    let request = grant(&id, &root, &mary, &["user"]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    let request = RemoveApplicationRequest { id: id.clone(), ..Default::default() };
+    owner.applications().remove_application(request).await.unwrap();
+
+    let filter = AuditFilter { target_id: mary.id.to_string(), ..at(&root) };
+    let records = list(&owner, filter).await.unwrap();
+    assert_eq!(records[0].action, "applications.withdraw_access");
+    assert_eq!(records[0].details.join(";"), format!("application={id};removed_roles=user"));
+}
+
+async fn a_removal_that_only_excludes_has_a_record(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("trust").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let mary = fixture.member("mary@example.com", &school, &["user"]).await;
+    let eve = fixture.person("eve@example.com");
+    let offer = fixture.invite(&owner, &school, &eve.email).await;
+    revoke(&owner, &offer).await.unwrap();
+    for (who, at) in [(&mary, &school), (&mary, &root), (&eve, &root)] {
+        let request = RemoveMembershipRequest {
+            organisation_id: at.clone(),
+            user_id: who.id.to_string(),
+            recursive: true,
+            ..Default::default()
+        };
+        owner.memberships().remove_membership(request).await.unwrap();
+    }
+
+    assert_eq!(fixture.history("members.remove", &mary.id.to_string()).await, 2);
+    assert_eq!(fixture.history("members.remove", &offer).await, 1);
+    assert_eq!(fixture.history("members.remove", &eve.id.to_string()).await, 0);
 }
