@@ -193,12 +193,13 @@ impl DirectoryIndex {
         let is_key = |word: &str| {
             self.keys.get(&fold(word)).is_some_and(|key| key.eq_ignore_ascii_case(word))
         };
-        // `Member` can be the key of one role and the name of another. Only the key's exact spelling decides that.
+        // `Member` can be the key of one role and the name of another. Only a word in lower case means the key.
         if let Some((key, named)) = self.keys.get(&folded).zip(self.role_names.get(&folded))
-            && key != text
+            && text.contains(char::is_uppercase)
             && !named.contains(key)
         {
-            return Err(ambiguous(text, named.iter().chain([key])));
+            let keys = Vec::from_iter(named.iter().chain([key]).map(|key| key.to_lowercase()));
+            return Err(ambiguous(text, keys.iter()));
         }
         if let Some(keys) = self.role_names.get(&folded).filter(|_| !text.split(' ').all(is_key)) {
             if keys.len() > 1 {

@@ -98,8 +98,8 @@ fn the_key_of_one_role_does_not_capture_the_name_of_another() {
         display_name: name.into(),
         ..Role::default()
     };
-    let roles = vec![role("user", "user"), role("member", "Board")];
-    for (text, key) in [("Member", None), ("member", Some("member")), ("Board", Some("member"))] {
+    let roles = vec![role("user", "user"), role("Member", "Board")];
+    for (text, key) in [("Member", None), ("member", Some("Member")), ("Board", Some("Member"))] {
         let directory = Directory { roles: roles.clone(), ..Directory::default() }.into();
         let read = row(&Sheet { directory, ..with_cell("role", text) });
         assert_eq!(read.map(|row| row.invitation.roles.join(" ")).as_deref(), key, "{text}");
