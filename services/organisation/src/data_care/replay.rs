@@ -80,6 +80,9 @@ impl Replay {
             Loss::Rights { member, organisation } => {
                 self.repeat_losses((member, organisation), entry).await
             }
+            Loss::Exclusion { member, organisation } => {
+                Ok(self.exclude((member, organisation)).await?)
+            }
             Loss::Revocation(id) | Loss::Acceptance(id) => {
                 self.close_invitation(id, loss, entry).await
             }

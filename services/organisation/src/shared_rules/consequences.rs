@@ -105,7 +105,7 @@ pub(crate) enum Cause<'a> {
     Import(&'a [Record], &'a [(Uuid, AccountEffect)]),
     /// Another role takes the place of a deleted one. That makes these pending requests duplicates of others.
     Replacement { old: &'a role::Model, duplicates: Vec<access_request::Model> },
-    /// One batch of the holders of this role gets another one, before the role is deleted.
+    /// One batch of the holders of this role, or of its invitations, gets another one, before the role is deleted.
     Exchange(&'a role::Model),
     /// An organisation's role takes the place of one with the same key.
     Redefinition,
@@ -135,7 +135,7 @@ pub(crate) enum Cause<'a> {
     Renewal,
     /// An organisation moves away from applications. The condition selects the requests for them.
     Move(Expr),
-    /// One batch of the invitations for this platform application loses it, or gets another role.
+    /// One batch of invitations loses this platform application, or one of requests gets another of its roles.
     Batch(Uuid),
     /// One batch of the access to this application ends, before the application is removed.
     AccessBatch(Uuid),

@@ -54,6 +54,11 @@ pub enum Loss {
         member: Uuid,
         organisation: Uuid,
     },
+    /// The removal of a person who had no membership there.
+    Exclusion {
+        member: Uuid,
+        organisation: Uuid,
+    },
     Permissions(Uuid),
     RoleDeletion(Uuid),
     /// A booking that was cancelled.
@@ -162,6 +167,9 @@ impl fmt::Display for Loss {
             }
             Self::Rights { member, organisation } => {
                 write!(f, "remove rights of member {member} of {organisation}")
+            }
+            Self::Exclusion { member, organisation } => {
+                write!(f, "end all that waits for user {member} at {organisation} and below")
             }
             Self::Permissions(id) => write!(f, "remove permissions of role {id}"),
             Self::RoleDeletion(id) => write!(f, "delete role {id}"),

@@ -6,6 +6,7 @@ use api::organisation::v1::AuditRecord;
 use kernel::{AuditAction, AuditReason, DetailKind, Uuid, parse_id};
 
 use super::loss::{Loss, Task};
+use crate::foundation::audit::write::{FORMER_MEMBER, INVITEE};
 use crate::{domain::role::BuiltIn, entity::organisation::PLATFORM};
 
 /// The effect of a record on a [`Loss`].
@@ -67,7 +68,9 @@ pub(super) fn effects(
         _ if is_request => Vec::new(),
         _ if is_revoked => make(Loss::Revocation(id)),
         _ if is_invitation && has(DetailKind::State, &["accepted"]) => make(Loss::Acceptance(id)),
-        MembersRemove if is_invitation => make(Loss::Revocation(id)),
+        MembersRemove if [FORMER_MEMBER, INVITEE].contains(&record.target_kind.as_str()) => {
+            make(Loss::Exclusion { member: id, organisation })
+        }
         UsersDispose | UsersErase | ServiceAccountsDelete if record.target_kind == "membership" => {
             vec![(rights, End)]
         }

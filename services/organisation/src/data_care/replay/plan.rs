@@ -239,8 +239,11 @@ impl Plan {
             let keeps = |application, keys: &str| {
                 keys.split_whitespace().all(|key| entry.keeps(application, key))
             };
+            // The replay takes a removed application out of the invitation.
+            let is_removed = |id| self.standing(&Loss::ApplicationRemoval(id)).is_some();
             !keeps(None, &offer.roles)
                 || !keeps(offer.application_id, offer.offered_application_roles())
+                    && !offer.application_id.is_some_and(is_removed)
         });
         let is_limited = limits(member, organisation).iter().any(|it| self.standing(it).is_some());
         has_lost || self.is_suspended(member) || is_limited

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
+use sea_orm::EntityTrait as _;
 use tonic::{Code, Status};
 
 use super::{Replay, plan::Entry};
@@ -11,9 +12,16 @@ use crate::{
         rights::Denied,
         role::{BuiltIn, Roles},
     },
+    entity::organisation,
     error::Error,
-    foundation::grants::MemberKey,
-    shared_rules::consequences::waiting::{self, Scope},
+    foundation::{
+        facts,
+        grants::{Member, MemberKey},
+    },
+    shared_rules::consequences::{
+        endings, settlement,
+        waiting::{self, Scope},
+    },
 };
 
 impl Replay {
@@ -84,6 +92,22 @@ impl Replay {
             return outcome.and(Err(Error::from(Denied::FromGroup).into()));
         }
         outcome
+    }
+
+    /// Repeats the removal of a person who is no member, unless they have lost a right there since the restore.
+    pub(super) async fn exclude(&self, key @ (id, place): MemberKey) -> Result<bool, Error> {
+        let database = self.service.database.read();
+        let losses = facts::losses_since(database, vec![id], self.export.plan.last_id).await?;
+        let is_due = !losses.contains(&key)
+            && organisation::Entity::find_by_id(place).one(database).await?.is_some()
+            && Member::read(database, id, place).await?.is_none();
+        if is_due && !self.is_dry_run {
+            let change = self.service.begin_as_usher(AuditAction::MembersRemove).await?;
+            settlement::lock_offered_below(&change, id, place).await?;
+            endings::exclude(&change, key).await?;
+            change.commit_as_usher().await?;
+        }
+        Ok(is_due)
     }
 
     /// Repeats the withdrawals from a person who is no member in the backup. Returns false if no such access waits.

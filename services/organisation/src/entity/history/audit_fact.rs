@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditDetail, AuditReason};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 
 use crate::entity::{audit_record, organisation::PLATFORM};
@@ -49,9 +49,13 @@ impl ActiveModelBehavior for ActiveModel {}
 impl Kind {
     fn of(record: &audit_record::Model) -> Option<Self> {
         use AuditAction::*;
+        let moved = AuditDetail::Reason(AuditReason::MemberMoved).to_string();
+        let is_move = record.details.lines().any(|line| line == moved);
         Some(match (record.target_kind.as_str(), AuditAction::parse(&record.action)) {
             ("application", Some(ApplicationsRemove)) => Self::ClientRemoved,
             ("membership", Some(MembersCreate | MembersUpdate)) => Self::MemberSet,
+            // The stored facts say what a move means. As a newer removal, it would count as a loss.
+            ("membership", Some(MembersRemove)) if record.has_facts && is_move => Self::Member,
             ("membership", Some(MembersRemove | MembersSuspend)) => Self::MemberEnded,
             ("membership", _) => Self::Member,
             ("service_account", Some(ServiceAccountsDelete | ServiceAccountsDisable)) => {

@@ -37,7 +37,7 @@ type ById = HashMap<String, String>;
 #[derive(Default)]
 struct Mentioned {
     certain: BTreeSet<Uuid>,
-    /// The authors of refused calls, invitees who have declined, and the people that service accounts say they act
+    /// The authors of refused calls, invitees who have declined or were removed, and the people that service accounts say they act
     /// for. They may have nothing to do with the organisation.
     claimed: BTreeSet<Uuid>,
 }
@@ -212,7 +212,9 @@ impl Mentioned {
             if belongs { &mut certain } else { &mut claimed }.extend(row.actor_id);
             claimed.extend(row.on_behalf_of);
             let Model { organisation_id, target_id, invitation_id, access_request_id, .. } = row;
-            let things = [organisation_id, target_id, invitation_id, access_request_id];
+            let is_invitee = row.target_kind == super::write::INVITEE;
+            if is_invitee { &mut claimed } else { &mut certain }.extend(target_id);
+            let things = [organisation_id, invitation_id, access_request_id];
             certain.extend(things.into_iter().flatten().copied());
             certain.extend(row.details.lines().flat_map(AuditDetail::mentioned_ids));
         }

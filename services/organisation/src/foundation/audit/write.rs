@@ -12,6 +12,11 @@ use service::CallerKind;
 pub(crate) use crate::entity::audit_record::ActorKind;
 use crate::{Organisations, entity::audit_record, foundation::call::Call};
 
+/// The kind of target in the removal of a person who is no member any more.
+pub(crate) const FORMER_MEMBER: &str = "former_member";
+/// The kind of target in the removal of a person who was only invited. The log does not name their account.
+pub(crate) const INVITEE: &str = "invitee";
+
 /// The content of a record about a change, without its author and time. It names people only by identifier.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {

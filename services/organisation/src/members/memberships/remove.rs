@@ -17,7 +17,7 @@ use crate::{
         onboarding, organisation, reach, removal,
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change, facts, grants::MemberKey},
+    foundation::{call::Call, change::Change, grants::MemberKey},
     shared_rules::consequences::{
         endings,
         settlement::{self, Offered},
@@ -102,10 +102,10 @@ pub(crate) async fn remove(
         if !pending.invitations.is_empty() {
             rights.require(Permission::InvitationsRevoke)?;
         }
-        // What ends has records of its own.
-        !pending.invitations.is_empty()
-            || pending.requests > 0
-            || record_if_known(&change, key).await?
+        // A tenant must not mark strangers.
+        pending.requests > 0
+            || invitations_below(key).exists(change.connection()).await?
+            || endings::was_member_below(&change, key).await?
     } else {
         ends_awaited(call, &change, &rights, key, &offered).await?
     };
@@ -161,29 +161,6 @@ impl Pending {
             requests: requests.count(change.connection()).await?,
         })
     }
-}
-
-/// Records the removal of a person who was a member in a subtree, or has an invitation there in any state.
-///
-/// It returns false for anybody else, so that a tenant cannot mark strangers.
-async fn record_if_known(
-    change: &Change<'_>,
-    key @ (subject, top): MemberKey,
-) -> Result<bool, DbErr> {
-    let ended = facts::ended_memberships(change, &[subject]).await?;
-    let former = organisation::Entity::find()
-        .filter(organisation::Column::Id.is_in(ended.into_iter().map(|(_, place)| place)))
-        .filter(ancestor::is_within(organisation::Column::Id, top));
-    let offers = invitations_below(key).order_by_desc(invitation::Column::Id);
-    let record = if former.exists(change.connection()).await? {
-        Record::of("membership", subject, top)
-    } else if let Some(offer) = offers.one(change.connection()).await? {
-        // A record about the account would show its name, which a mere invitee has not shared.
-        Record::of("invitation", offer.id, offer.organisation_id)
-    } else {
-        return Ok(false);
-    };
-    change.record(record).await.map(|()| true)
 }
 
 fn invitations_below((subject, top): MemberKey) -> Select<invitation::Entity> {

@@ -153,7 +153,7 @@ async fn find_replacement(
     })
 }
 
-/// Replaces a role for one batch of its holders, or else in one batch of a platform application's invitations or
+/// Replaces a role for one batch of its holders, or else in one batch of invitations or of a platform application's
 /// requests. Returns false if none of them fills a batch.
 async fn replace_batch(
     call: &Call,
@@ -166,8 +166,12 @@ async fn replace_batch(
         consequences::apply(change, difference, Cause::Exchange(old)).await?;
         return Ok(true);
     }
+    if usage::replace_in_invitations(change, old, new.role()).await? {
+        consequences::apply(change, Difference::default(), Cause::Exchange(old)).await?;
+        return Ok(true);
+    }
     let has_replaced = found.organisation == organisation::PLATFORM
-        && usage::replace_in_batch(change, old, new.role()).await?;
+        && usage::replace_in_requests(change, old, new.role()).await?;
     if has_replaced {
         consequences::apply(change, Difference::default(), Cause::Batch(old.owner_id)).await?;
     }

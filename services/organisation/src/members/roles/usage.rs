@@ -90,17 +90,7 @@ pub(crate) async fn replace(
     if update.set(organisation::Column::DefaultRole, &new.key).exec_without_webhook(tx).await? {
         facts::note_shaped(change, root).await?;
     }
-    for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
-        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
-        let offers_them = invitation::Column::OrganisationId
-            .in_subquery(ancestor::subtree(root))
-            .and(invitation::Column::State.eq(invitation::State::Pending))
-            .and(invitation::Column::Roles.eq(&text));
-        let update = Update::new(invitation::Entity, offers_them, now);
-        let rows = update.set(invitation::Column::Roles, &instead).exec_with_returning(tx).await?;
-        let records = rows.iter().map(|row| record(row, old).role_changes(&text, &instead));
-        change.record_each(records.collect()).await?;
-    }
+    rename_offered(change, offered(root), invitation::Column::Roles, old, new).await?;
     for text in distinct(tx, group_mapping::below(root), group_mapping::Column::Roles).await? {
         use group_mapping::Column as Mapping;
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
@@ -163,20 +153,33 @@ pub(crate) async fn replace_in_application(
     rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
 }
 
-/// Replaces a platform application's role in one batch of invitations or requests. Returns false if fewer are left.
-pub(crate) async fn replace_in_batch(
-    tx: &Change<'_>,
+/// Replaces a role in one batch of invitations. Returns false if fewer are left.
+pub(crate) async fn replace_in_invitations(
+    change: &Change<'_>,
+    old: &role::Model,
+    new: &Role,
+) -> Result<bool, DbErr> {
+    let (offers, columns): (_, &[_]) = match old.is_application_role {
+        true => (offered_of_application(old.owner_id), &OFFERED_KEYS),
+        false => (offered(old.owner_id), &[invitation::Column::Roles]),
+    };
+    for &keys in columns {
+        if let Some(batch) =
+            batch_naming(change, offers.clone(), invitation::Column::Id, keys, old).await?
+        {
+            return rename_offered(change, batch, keys, old, new).await.map(|()| true);
+        }
+    }
+    Ok(false)
+}
+
+/// Replaces a platform application's role in one batch of requests. Returns false if fewer are left.
+pub(crate) async fn replace_in_requests(
+    tx: &db::Transaction,
     old: &role::Model,
     new: &Role,
 ) -> Result<bool, DbErr> {
     use access_request::Column as Request;
-    use invitation::Column as Invitation;
-    for keys in OFFERED_KEYS {
-        let offers = offered_of_application(old.owner_id);
-        if let Some(batch) = batch_naming(tx, offers, Invitation::Id, keys, old).await? {
-            return rename_offered(tx, batch, keys, old, new).await.map(|()| true);
-        }
-    }
     let requests = requested_of_application(old.owner_id, organisation::PLATFORM);
     match batch_naming(tx, requests, Request::Id, Request::Roles, old).await? {
         Some(batch) => rename_requested(tx, batch, old, new).await.map(|()| true),
@@ -213,19 +216,18 @@ async fn rename_offered(
         let offers_them = invitation::Column::Id.in_subquery(these.into_query());
         let update = Update::new(invitation::Entity, offers_them, change.now);
         let rows = update.set(keys, &instead).exec_with_returning(change).await?;
-        let before = [(old.owner_id, text)].into();
-        let after = [(old.owner_id, instead)].into();
-        let records = rows.iter().map(|row| record(row, old).access_changes(&before, &after));
+        let access = |keys: &str| [(old.owner_id, keys.to_owned())].into();
+        let records = rows.iter().map(|row| {
+            let record = Record::of("invitation", row.id, row.organisation_id);
+            let record = record.invitation(row.id).detail(AuditDetail::Role(old.id));
+            match old.is_application_role {
+                true => record.access_changes(&access(&text), &access(&instead)),
+                false => record.role_changes(&text, &instead),
+            }
+        });
         change.record_each(records.collect()).await?;
     }
     Ok(())
-}
-
-/// Begins the record of an invitation that has offered a deleted role.
-fn record(offer: &invitation::Model, old: &role::Model) -> Record {
-    Record::of("invitation", offer.id, offer.organisation_id)
-        .invitation(offer.id)
-        .detail(AuditDetail::Role(old.id))
 }
 
 /// Returns the pending requests for the old role of people who have also requested the new one.

@@ -11,12 +11,13 @@ use super::{
 };
 use crate::{
     entity::{
-        access_request,
+        access_request, ancestor,
         membership::{self, Column, Entity, Model},
-        organisation::PLATFORM,
+        organisation::{self, PLATFORM},
         removal,
     },
     foundation::{
+        audit::write::{FORMER_MEMBER, INVITEE, Record},
         change::Change,
         facts::{self, Fact, Kind},
         grants::{MemberKey, last_owner, withdrawal},
@@ -67,7 +68,22 @@ pub(crate) async fn exclude(
 ) -> Result<(), DbErr> {
     end_pending_below(change, member).await?;
     let kind = Kind::MemberExcluded;
-    facts::write(change, &[Fact { kind, subject, organisation, at: change.now }]).await
+    facts::write(change, &[Fact { kind, subject, organisation, at: change.now }]).await?;
+    let target = if was_member_below(change, member).await? { FORMER_MEMBER } else { INVITEE };
+    change.record(Record::of(target, subject, organisation)).await
+}
+
+/// Returns true if a membership of a person has ended at an organisation or below it.
+pub(crate) async fn was_member_below(
+    change: &Change<'_>,
+    (subject, top): MemberKey,
+) -> Result<bool, DbErr> {
+    let ended = facts::ended_memberships(change, &[subject]).await?;
+    organisation::Entity::find()
+        .filter(organisation::Column::Id.is_in(ended.into_iter().map(|(_, place)| place)))
+        .filter(ancestor::is_within(organisation::Column::Id, top))
+        .exists(change.connection())
+        .await
 }
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.

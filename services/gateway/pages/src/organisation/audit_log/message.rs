@@ -101,7 +101,8 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("membership", MembersUpdate, _) => return membership_update(record),
         ("membership", MembersRemove, Some(AccountDeleted)) if is_own => "history-erased",
         ("membership", MembersRemove, Some(OrganisationMoved)) => "history-binding-left",
-        ("membership", MembersRemove, _) if is_own => "history-left",
+        ("membership" | "former_member", MembersRemove, _) if is_own => "history-left",
+        ("former_member" | "invitee", MembersRemove, _) => "history-members-remove",
         ("membership", AccessReviewsDecide, _)
             if detail(record, DetailKind::Decision) == "keep" =>
         {
@@ -156,7 +157,6 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", ApplicationsGrantAccess | RolesDelete, _) if state.is_empty() => {
             "history-invitations-update"
         }
-        ("invitation", MembersRemove, _) if state.is_empty() => "history-members-remove",
 
         ("access_request", MembersSuspend, Some(MembershipEnded)) => "history-request-suspended",
         ("access_request", _, Some(MembershipEnded)) => "history-request-ended",

@@ -772,3 +772,27 @@ async fn a_removal_waits_for_an_earlier_withdrawal_that_has_failed() {
     scene.undo_removal(&ada).await;
     assert_eq!(scene.held(&ada).await, "admin suspended");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_removal_of_a_person_without_a_membership_is_repeated_once() {
+    let mut scene = Scene::new().await;
+    let school = scene.fixture.organisation(&scene.owner, "School", &scene.root).await;
+    let mary = scene.fixture.member("mary@example.com", &school, &["user"]).await;
+    let remove_at = async |organisation: &str| {
+        let request = RemoveMembershipRequest {
+            organisation_id: organisation.to_owned(),
+            user_id: mary.id.to_string(),
+            recursive: true,
+            ..Default::default()
+        };
+        scene.operator.memberships().remove_membership(request).await.unwrap();
+    };
+    remove_at(&school).await;
+    scene.back_up().await;
+    remove_at(&scene.root).await;
+    scene.restore().await;
+
+    for (is_dry_run, expected) in [(true, "Exclusion"), (false, "Exclusion"), (false, "")] {
+        assert_eq!(scene.replay(is_dry_run).await, expected);
+    }
+}

@@ -262,7 +262,11 @@ async fn a_removal_that_only_excludes_has_a_record(test_infra: TestInfra) {
         owner.memberships().remove_membership(request).await.unwrap();
     }
 
-    assert_eq!(fixture.history("members.remove", &mary.id.to_string()).await, 2);
-    assert_eq!(fixture.history("members.remove", &offer).await, 1);
-    assert_eq!(fixture.history("members.remove", &eve.id.to_string()).await, 0);
+    let filter = AuditFilter { action: "members.remove".to_owned(), ..at(&root) };
+    let request = ListAuditRecordsRequest { filter: Some(filter), ..Default::default() };
+    let listed = owner.audit().list_audit_records(request).await.unwrap().into_inner();
+    let kinds = Vec::from_iter(listed.records.iter().map(|record| &*record.target_kind));
+    assert_eq!(kinds, ["invitee", "former_member", "membership"]);
+    let is_named = |who: &Account| listed.names.contains_key(&who.id.to_string());
+    assert_eq!([is_named(&mary), is_named(&eve)], [true, false]);
 }
