@@ -419,6 +419,7 @@ history-changed = { $who } hat die Rollen von { $whom } geändert: { $roles } st
 history-joined = { $whom } ist als { $roles } beigetreten.
 history-erased = Die Mitgliedschaft von { $whom } ist beendet, weil das Konto gelöscht wurde.
 history-binding-left = Die Mitgliedschaft von { $whom } ist beendet, weil { $who } die Organisation aus derjenigen verschoben hat, an die dieses Dienstkonto gebunden ist.
+history-excluded = { $who } hat hier und darunter alle Angebote und Anträge von { $whom } beendet.
 history-left = { $whom } hat die Organisation verlassen.
 history-moved-in = { $who } hat { $whom } als { $roles } aus einer anderen Organisation versetzt.
 history-moved-out = { $who } hat { $whom } in eine andere Organisation versetzt.

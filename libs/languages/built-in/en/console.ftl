@@ -419,6 +419,7 @@ history-changed = { $who } changed the roles of { $whom }: { $roles } instead of
 history-joined = { $whom } joined as { $roles }.
 history-erased = The membership of { $whom } ended, because the account was deleted.
 history-binding-left = The membership of { $whom } ended, because { $who } moved the organisation away from the one that this service account is bound to.
+history-excluded = { $who } ended all offers and requests of { $whom }, here and below.
 history-left = { $whom } left the organisation.
 history-moved-in = { $who } moved { $whom } from another organisation, as { $roles }.
 history-moved-out = { $who } moved { $whom } to another organisation.

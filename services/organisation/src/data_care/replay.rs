@@ -81,7 +81,7 @@ impl Replay {
                 self.repeat_losses((member, organisation), entry).await
             }
             Loss::Exclusion { member, organisation } => {
-                Ok(self.exclude((member, organisation)).await?)
+                Ok(self.exclude((member, organisation), entry).await?)
             }
             Loss::Revocation(id) | Loss::Acceptance(id) => {
                 self.close_invitation(id, loss, entry).await

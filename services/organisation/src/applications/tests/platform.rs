@@ -431,7 +431,9 @@ async fn a_role_and_the_application_are_deleted_in_batches(test_infra: TestInfra
         RemoveApplicationRequest { id: application.clone(), request_id: others[1].to_string() };
     staff.applications().remove_application(request).await.unwrap();
     assert_eq!(count().await, 0);
-    assert_eq!(fixture.history("applications.update", application).await, 1);
+    for holder in [ada.id, others[0], others[BATCH_SIZE - 1]] {
+        assert_eq!(fixture.history("applications.withdraw_access", &holder.to_string()).await, 1);
+    }
 }
 
 async fn a_deletion_changes_invitations_and_requests_in_batches(test_infra: TestInfra) {
@@ -473,12 +475,13 @@ async fn a_deletion_changes_invitations_and_requests_in_batches(test_infra: Test
     };
     staff.roles().delete_role(request).await.unwrap();
     assert_eq!(offers.clone().count(database).await.unwrap(), BATCH_SIZE as u64 + 1);
-    assert_eq!(fixture.history("applications.update", application).await, 1);
+    let offer = offers.clone().one(database).await.unwrap().unwrap().id.to_string();
+    assert_eq!(fixture.history("roles.delete", &offer).await, 1);
 
     let request = RemoveApplicationRequest { id: application.clone(), ..Default::default() };
     staff.applications().remove_application(request).await.unwrap();
     assert_eq!(offers.count(database).await.unwrap(), 0);
-    assert_eq!(fixture.history("applications.update", application).await, 2);
+    assert_eq!(fixture.history("applications.update", application).await, 1);
     let requests = access_request::Entity::find().all(database).await.unwrap();
     assert!(requests.iter().all(|it| it.state != access_request::State::Pending));
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kernel::{AuditAction, Uuid};
-use sea_orm::EntityTrait as _;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use tonic::{Code, Status};
 
 use super::{Replay, plan::Entry};
@@ -12,7 +12,7 @@ use crate::{
         rights::Denied,
         role::{BuiltIn, Roles},
     },
-    entity::organisation,
+    entity::{ancestor, organisation, removal},
     error::Error,
     foundation::{
         facts,
@@ -95,16 +95,29 @@ impl Replay {
     }
 
     /// Repeats the removal of a person who is no member, unless they have lost a right there since the restore.
-    pub(super) async fn exclude(&self, key @ (id, place): MemberKey) -> Result<bool, Error> {
+    pub(super) async fn exclude(
+        &self,
+        key @ (id, place): MemberKey,
+        entry: &Entry,
+    ) -> Result<bool, Error> {
         let database = self.service.database.read();
         let losses = facts::losses_since(database, vec![id], self.export.plan.last_id).await?;
+        let member = Member::read(database, id, place).await?;
+        let has_expired =
+            |member: Member| member.row().expires_at.is_some_and(|end| end <= entry.at);
         let is_due = !losses.contains(&key)
-            && organisation::Entity::find_by_id(place).one(database).await?.is_some()
-            && Member::read(database, id, place).await?.is_none();
+            && member.is_none_or(has_expired)
+            && organisation::Entity::find_by_id(place).one(database).await?.is_some();
         if is_due && !self.is_dry_run {
             let change = self.service.begin_as_usher(AuditAction::MembersRemove).await?;
             settlement::lock_offered_below(&change, id, place).await?;
             endings::exclude(&change, key).await?;
+            // The record does not say which undos have ended with it, so all earlier ones do.
+            let earlier = removal::Entity::delete_many()
+                .filter(removal::Column::SubjectId.eq(id))
+                .filter(removal::Column::RemovedAt.lte(entry.at))
+                .filter(ancestor::is_within(removal::Column::OrganisationId, place));
+            earlier.exec(change.connection()).await?;
             change.commit_as_usher().await?;
         }
         Ok(is_due)

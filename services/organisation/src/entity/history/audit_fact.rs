@@ -56,7 +56,9 @@ impl Kind {
             ("membership", Some(MembersCreate | MembersUpdate)) => Self::MemberSet,
             // The stored facts say what a move means. As a newer removal, it would count as a loss.
             ("membership", Some(MembersRemove)) if record.has_facts && is_move => Self::Member,
-            ("membership", Some(MembersRemove | MembersSuspend)) => Self::MemberEnded,
+            ("membership" | "former_member", Some(MembersRemove | MembersSuspend)) => {
+                Self::MemberEnded
+            }
             ("membership", _) => Self::Member,
             ("service_account", Some(ServiceAccountsDelete | ServiceAccountsDisable)) => {
                 Self::AccountStopped

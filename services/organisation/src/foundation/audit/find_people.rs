@@ -5,7 +5,10 @@ use sea_orm::{
     sea_query::Expr,
 };
 
-use super::names::DECLINE;
+use super::{
+    names::DECLINE,
+    write::{INVITEE, OFFERED},
+};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -53,7 +56,10 @@ pub(crate) async fn find_people(
             )
             .filter(ancestor::is_within(Column::OrganisationId, organisation))
             .filter(Column::Refusal.eq(""))
-            .filter(Column::Action.ne(DECLINE));
+            .filter(Column::Action.ne(DECLINE))
+            // A mere invitee has not shared the name of their account. Their invitation is found below.
+            .filter(Column::TargetKind.ne(INVITEE))
+            .filter(Column::Details.not_like(format!("%{OFFERED}%")));
         Expr::exists(records.into_query())
     };
     let mut found = person::Entity::find()

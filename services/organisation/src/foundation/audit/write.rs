@@ -17,6 +17,9 @@ pub(crate) const FORMER_MEMBER: &str = "former_member";
 /// The kind of target in the removal of a person who was only invited. The log does not name their account.
 pub(crate) const INVITEE: &str = "invitee";
 
+/// The detail of a withdrawal of access that only waited. Its target may be a mere invitee, too.
+pub(crate) const OFFERED: AuditDetail = AuditDetail::State("offered");
+
 /// The content of a record about a change, without its author and time. It names people only by identifier.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {

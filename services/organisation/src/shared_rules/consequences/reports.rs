@@ -11,7 +11,10 @@ use crate::{
     domain::role::Roles,
     entity::application,
     foundation::{
-        audit::{rights::AccessKeys, write::Record},
+        audit::{
+            rights::AccessKeys,
+            write::{self, Record},
+        },
         change::Change,
         grants::{Difference, Effect, MemberKey},
     },
@@ -93,7 +96,7 @@ pub(super) fn records(difference: &Difference, cause: &Cause<'_>) -> Vec<Record>
 /// Returns the record of a withdrawal from a person for whom these roles only waited.
 pub(super) fn withdrawal(member: MemberKey, application: Uuid, roles: &Roles) -> Record {
     let effect = Effect::AccessWithdrawn(application, roles.clone());
-    record(member, &effect, &Cause::Withdrawal(member, application, roles))
+    record(member, &effect, &Cause::Withdrawal(member, application, roles)).detail(write::OFFERED)
 }
 
 /// Returns the action of the call that has this effect, for changes that no such call has made.

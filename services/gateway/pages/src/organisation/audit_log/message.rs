@@ -101,8 +101,8 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("membership", MembersUpdate, _) => return membership_update(record),
         ("membership", MembersRemove, Some(AccountDeleted)) if is_own => "history-erased",
         ("membership", MembersRemove, Some(OrganisationMoved)) => "history-binding-left",
-        ("membership" | "former_member", MembersRemove, _) if is_own => "history-left",
-        ("former_member" | "invitee", MembersRemove, _) => "history-members-remove",
+        ("membership", MembersRemove, _) if is_own => "history-left",
+        ("former_member" | "invitee", MembersRemove, _) => "history-excluded",
         ("membership", AccessReviewsDecide, _)
             if detail(record, DetailKind::Decision) == "keep" =>
         {

@@ -795,4 +795,13 @@ async fn the_removal_of_a_person_without_a_membership_is_repeated_once() {
     for (is_dry_run, expected) in [(true, "Exclusion"), (false, "Exclusion"), (false, "")] {
         assert_eq!(scene.replay(is_dry_run).await, expected);
     }
+    let undo = RestoreMembershipRequest {
+        organisation_id: school,
+        user_id: mary.id.to_string(),
+        ..Default::default()
+    };
+    assert_eq!(
+        reason(scene.operator.memberships().restore_membership(undo).await),
+        "NOTHING_TO_UNDO"
+    );
 }

@@ -12,7 +12,7 @@ use crate::{
     entity::{application_access::BATCH_SIZE, audit_record, membership, membership_role},
     invitations::{
         join_links,
-        tests::{invite_with, revoke, update},
+        tests::{invite_with, update},
     },
     testing::{Account, TestService, violations},
 };
@@ -250,8 +250,21 @@ async fn a_removal_that_only_excludes_has_a_record(test_infra: TestInfra) {
     let school = fixture.organisation(&owner, "School", &root).await;
     let mary = fixture.member("mary@example.com", &school, &["user"]).await;
     let eve = fixture.person("eve@example.com");
-    let offer = fixture.invite(&owner, &school, &eve.email).await;
-    revoke(&owner, &offer).await.unwrap();
+    let wiki = create(&owner, &school).await.id;
+    let with_access = |invitation: &mut Invitation| {
+        invitation.application_id.clone_from(&wiki);
+        invitation.application_roles = vec!["user".to_owned()];
+    };
+    invite_with(&owner, &school, &eve.email, with_access).await.unwrap();
+    let request = WithdrawApplicationAccessRequest {
+        application_id: wiki.clone(),
+        organisation_id: school.clone(),
+        user_id: eve.id.to_string(),
+        ..Default::default()
+    };
+    owner.applications().withdraw_application_access(request).await.unwrap();
+    fixture.change_account(&eve, |user| user.display_name = "Private Name".to_owned());
+    fixture.report_account(&eve, eve.id, api::identity::v1::UserChange::Updated).await;
     for (who, at) in [(&mary, &school), (&mary, &root), (&eve, &root)] {
         let request = RemoveMembershipRequest {
             organisation_id: at.clone(),
@@ -262,11 +275,14 @@ async fn a_removal_that_only_excludes_has_a_record(test_infra: TestInfra) {
         owner.memberships().remove_membership(request).await.unwrap();
     }
 
-    let filter = AuditFilter { action: "members.remove".to_owned(), ..at(&root) };
-    let request = ListAuditRecordsRequest { filter: Some(filter), ..Default::default() };
+    let request = ListAuditRecordsRequest { filter: Some(at(&root)), ..Default::default() };
     let listed = owner.audit().list_audit_records(request).await.unwrap().into_inner();
-    let kinds = Vec::from_iter(listed.records.iter().map(|record| &*record.target_kind));
-    assert_eq!(kinds, ["invitee", "former_member", "membership"]);
+    let removals = listed.records.iter().filter(|record| record.action == "members.remove");
+    let kinds = removals.map(|record| &*record.target_kind).filter(|kind| *kind != "invitation");
+    assert_eq!(Vec::from_iter(kinds), ["invitee", "former_member", "membership"]);
     let is_named = |who: &Account| listed.names.contains_key(&who.id.to_string());
     assert_eq!([is_named(&mary), is_named(&eve)], [true, false]);
+    let request = FindAuditPeopleRequest { organisation_id: root, query: eve.email.clone() };
+    let found = owner.audit().find_audit_people(request).await.unwrap().into_inner().people;
+    assert!(found.iter().all(|person| person.display_name != "Private Name"), "{found:?}");
 }

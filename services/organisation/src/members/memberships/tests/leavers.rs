@@ -79,7 +79,8 @@ async fn a_leaver_leaves_below_too_except_above_the_ceiling(test_infra: TestInfr
     for (place, is_member) in [(&root, false), (&class, false), (&office, true), (&other, true)] {
         assert_eq!(fixture.allows(&ada, place, "organisations.read").await, is_member);
     }
-    assert_eq!(fixture.history("members.remove", &ada.id.to_string()).await, 3);
+    // Three memberships have ended, and the second call has excluded her at the root.
+    assert_eq!(fixture.history("members.remove", &ada.id.to_string()).await, 4);
 
     // A refusal of every membership changes nothing.
     let offer = fixture.invite(&owner, &school, &ada.email).await;

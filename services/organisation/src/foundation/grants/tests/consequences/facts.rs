@@ -50,9 +50,11 @@ async fn rules_know_each_path_from_each_source(test_infra: TestInfra) {
             Box::pin(scene.run(step)).await.expect(step);
         }
         let found = ask_each_source(&fixture, async |it| ask(it, &scene, since).await.unwrap());
+        // No release whose records are read has one for each holder of a removed application.
+        let from_records = if path == "wiki remove" { "withdrawn removed" } else { expected };
         // A departure no longer matters when its record is pruned.
-        let after_pruning = expected.trim_end_matches(" left");
-        assert_eq!(Box::pin(found).await, [expected, expected, after_pruning], "{path}");
+        let after_pruning = from_records.trim_end_matches(" left");
+        assert_eq!(Box::pin(found).await, [expected, from_records, after_pruning], "{path}");
         scene.finish().await;
     }
 }
