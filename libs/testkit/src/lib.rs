@@ -19,6 +19,7 @@ pub mod proxy;
 mod rabbitmq_user;
 mod race;
 mod redis;
+pub mod saml;
 pub mod servers;
 mod sink;
 mod wait;

@@ -31,7 +31,7 @@ Usage:
   cargo xtask tools                 Only install the tools of the main suite.
   cargo xtask servers               Only start the servers, and keep them running.
   cargo xtask clients [NAME]        Run clients of other makers against Usher.
-  cargo xtask directories           Run the stories that need a real Keycloak.
+  cargo xtask directories           Run the stories that need a real Keycloak or SimpleSAMLphp.
   cargo xtask bench [ARGS...]       Measure the speed of Usher, with a release build.
   cargo xtask faults [ARGS...]      Kill services and cut networks, and count lost mails.
   cargo xtask cluster               Install Usher on a real Kubernetes, and disturb it.

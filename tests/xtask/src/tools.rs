@@ -28,8 +28,12 @@ const JDK: Program = Program::new("javac").debian("default-jdk-headless");
 const JQ: Program = Program::new("jq").conda("jq=1.8").debian("jq");
 const OAUTH2_PROXY: Program = Program::new("oauth2-proxy").conda("oauth2-proxy=7.15.1");
 const OPENSSL: Program = Program::new("openssl").conda("openssl=3").debian("openssl");
+const PHP: Program = Program::new("php").debian("php-cli");
 const PROMETHEUS: Program =
     Program::new("prometheus").conda("prometheus=2.34.0").debian("prometheus");
+/// Debian puts nothing of it on the path. `php-cgi` fulfils its dependency on PHP, which would otherwise install Apache.
+const SIMPLESAMLPHP: Program = Program::new("/usr/share/simplesamlphp/bin/console")
+    .debian("simplesamlphp php-cgi php-xml php-mbstring");
 /// The package `openldap` of conda-forge has only the clients.
 const SLAPD: Program = Program::new("slapd").debian("slapd");
 
@@ -60,6 +64,14 @@ const TOOLS: &[Tool] = &[
     Tool::new("faketime", Scope::Long, &[Program::new("faketime").debian("faketime")]),
     Tool::new("dpkg-dev", Scope::Long, &[Program::new("dpkg-shlibdeps").debian("dpkg-dev")]),
     Tool::new("prlimit", Scope::Long, &[Program::new("prlimit").debian("util-linux")]),
+    Tool::new(
+        "xmlsec1",
+        Scope::Long,
+        &[
+            Program::new("xmlsec1").debian("xmlsec1"),
+            Program::new("xmllint").debian("libxml2-utils"),
+        ],
+    ),
     // Its checks also depend on its client and its models.
     Tool::new("scim2-tester", Scope::Long, &[PYTHON, PIP]).with(&[(
         "USHER_TEST_SCIM_TESTER",
@@ -110,6 +122,7 @@ const TOOLS: &[Tool] = &[
     Tool::new("git", Scope::Clients, &[Program::new("git").debian("git")]),
     Tool::new("Keycloak", Scope::Directories, &[JDK, MAVEN])
         .with(&[("USHER_TEST_KEYCLOAK", Keycloak("26.7.3"))]),
+    Tool::new("SimpleSAMLphp", Scope::Directories, &[PHP, SIMPLESAMLPHP]),
     Tool::new("the last release", Scope::Release, &[])
         .with(&[("USHER_TEST_LAST_RELEASE", LastRelease)]),
     Tool::new("OpenSSL", Scope::NoTests, &[OPENSSL]),
