@@ -383,8 +383,8 @@ groups:
         for: 4m
         labels: { severity: warning }
         annotations:
-          summary: An SSO client secret is due for renewal
-          description: "Providers whose client secret expires within 30 days, or has expired: {{ $value }}."
+          summary: An SSO client secret or SAML certificate is due for renewal
+          description: "Providers whose client secret or uploaded certificate expires within 30 days, or has expired: {{ $value }}."
           runbook_url: https://example.com/usher/runbooks.md#usherdirectorysecretexpires
 
       # The service is optional, so it is missed only for a day after it last ran.

@@ -152,9 +152,12 @@ impl identity::v1::User {
     }
 }
 
+/// Size of the form that a SAML provider sends to the reply URL.
+pub const MAX_SAML_FORM_BYTES: usize = 1_000_000;
+
 impl identity::v1::Directory {
-    /// The fields that `UpdateDirectory` can always change.
-    pub const CHANGEABLE: [&str; 16] = [
+    /// The fields that `UpdateDirectory` takes, apart from the `issuer` of a draft.
+    pub const CHANGEABLE: [&str; 19] = [
         "display_name",
         "client_id",
         "client_secret",
@@ -171,7 +174,21 @@ impl identity::v1::Directory {
         "ldap_filter",
         "authorities",
         "search_organisation_ids",
+        "saml_metadata_url",
+        "saml_metadata",
+        "saml_subject_attribute",
     ];
+
+    /// The SAML attribute with a person's object ID in Entra ID.
+    pub const ENTRA_SUBJECT: &str = "http://schemas.microsoft.com/identity/claims/objectidentifier";
+    /// The SAML attribute that the guide has Okta send with a person's ID.
+    pub const OKTA_SUBJECT: &str = "user.id";
+
+    /// Returns true if people sign in by SAML.
+    #[must_use]
+    pub fn is_saml(&self) -> bool {
+        self.protocol() == identity::v1::DirectoryProtocol::Saml
+    }
 }
 
 impl identity::v1::SocialProvider {

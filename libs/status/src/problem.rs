@@ -76,7 +76,7 @@ pub enum Problem {
     SecurityLogFailing,
     /// The consumers of these queues are behind the event log of another service.
     CopiesLag(Vec<String>),
-    /// The client secrets of this many directories expire soon, or have expired.
+    /// The client secrets or SAML certificates of this many directories expire soon, or have expired.
     SsoSecretsExpiring(u64),
     DeadLetters,
     /// These timers keep failing in at least one process.
@@ -176,7 +176,7 @@ impl Problem {
             Self::SecurityLogFailing => "the security log is blocked or loses lines".into(),
             Self::EmailsHeld(count) => format!("emails are held after a restore ({count})"),
             Self::CopiesLag(queues) => format!("copies lag, so leavers may keep access ({})", queues.join(", ")),
-            Self::SsoSecretsExpiring(count) => format!("SSO client secrets expire soon, or have expired ({count})"),
+            Self::SsoSecretsExpiring(count) => format!("SSO client secrets or SAML certificates expire soon, or have expired ({count})"),
             Self::DeadLetters => "messages were dead-lettered".into(),
             Self::TimersFailing(timers) => format!("background work keeps failing ({})", timers.join(", ")),
             Self::ProxyUntrusted => {

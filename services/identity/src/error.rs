@@ -190,6 +190,8 @@ pub(crate) enum Error {
          directory or social provider"
     )]
     TrialRequired,
+    #[error("a process of the previous release still runs; finish the upgrade first")]
+    UpgradeInProgress,
     #[error("the conflict is decided, or its cause has gone")]
     ConflictNotFound,
     #[error("this decision would not resolve the conflict; see can_be_same and can_be_different")]

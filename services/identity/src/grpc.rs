@@ -73,7 +73,7 @@ service::rpcs! {
         #[public] finish_device_login => device_logins::finish::finish;
     }
 
-    DirectoryService {
+    DirectoryService(api::MAX_SAML_FORM_BYTES) {
         create_directory => directories::create::create;
         get_directory => directories::get::get;
         create_directory_draft => directories::create::create_draft;
@@ -89,9 +89,10 @@ service::rpcs! {
         delete_directory => directories::delete::delete;
         check_directory => directories::check::check;
         remove_directory_identity => directory_conflicts::remove_identity::remove_identity;
-        search_directories => directories::search::search;
+        search_directories => directories::ldap::search::search;
         #[public] find_directory => directories::find::find;
         #[public] begin_directory_sign_in => directories::begin_sign_in::begin_sign_in(optional_caller(), Device::of(device));
+        #[public] receive_saml_response => directories::saml_provider::receive_response::receive_response;
         #[public] finish_directory_sign_in => directories::finish_sign_in::finish_sign_in(Device::of(device));
     }
 

@@ -34,6 +34,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         directories::health::timer(identity.clone()).tolerating_skew(),
         service_accounts::issuers::timer(identity.clone()),
         directories::index::timer(identity.database.clone()),
+        directories::saml_provider::rollover::timer(identity.clone()),
         directories::removed_domains::timer(identity.clone()),
         social_providers::unlink_notices::timer(identity.clone()),
         sign_in_history::flush::timer(identity.clone()).tolerating_skew(),

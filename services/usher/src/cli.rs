@@ -18,9 +18,10 @@ use crate::{
     backup::{self, BackupOptions},
     client::{
         self, ApiCredentialsCommand, ApplicationsCommand, ApplyCommand, AuditCommand,
-        DeadLettersCommand, DeliveriesCommand, ExplainCommand, InvitationsCommand,
-        JoinLinksCommand, MembersCommand, MissedEventsCommand, OrganisationsCommand, OutboxCommand,
-        RequestsCommand, SendersCommand, SuppressionsCommand, TemplatesCommand,
+        DeadLettersCommand, DeliveriesCommand, DirectoriesCommand, ExplainCommand,
+        InvitationsCommand, JoinLinksCommand, MembersCommand, MissedEventsCommand,
+        OrganisationsCommand, OutboxCommand, RequestsCommand, SendersCommand, SuppressionsCommand,
+        TemplatesCommand,
     },
     demo,
     doctor::{self, DoctorOptions},
@@ -189,6 +190,13 @@ enum Command {
         options: client::Options,
         #[command(subcommand)]
         command: JoinLinksCommand,
+    },
+    /// Connect a SAML provider, and test or activate SSO directories. Only for the platform owner.
+    Directories {
+        #[command(flatten)]
+        options: client::Options,
+        #[command(subcommand)]
+        command: DirectoriesCommand,
     },
     /// Register applications (OpenID Connect clients), and grant members access to them.
     Applications {
@@ -379,6 +387,7 @@ impl Cli {
             Command::MissedEvents { options, command } => command.run(&options, out).await,
             Command::Outbox { options, command } => command.run(&options, out).await,
             Command::Suppressions { options, command } => command.run(&options, out).await,
+            Command::Directories { options, command } => command.run(&options, out).await,
             Command::JoinLinks { options, command } => command.run(&options, out).await,
             Command::ApiCredentials { options, command } => command.run(&options, out).await,
             Command::Senders { options, command } => command.run(&options, out).await,

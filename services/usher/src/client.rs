@@ -14,6 +14,7 @@ mod connection;
 mod credentials;
 mod dead_letters;
 mod deliveries;
+mod directories;
 mod explain;
 mod invitations;
 mod join_links;
@@ -43,6 +44,7 @@ pub use self::{
     credentials::UsageError,
     dead_letters::DeadLettersCommand,
     deliveries::{DeliveriesCommand, TryAgain},
+    directories::DirectoriesCommand,
     explain::ExplainCommand,
     invitations::InvitationsCommand,
     join_links::JoinLinksCommand,

@@ -24,6 +24,8 @@ pub enum Feature {
     OpaqueCursors,
     /// An active SCIM user that waits for a binding. 0.6.0 would give it the account, and lose its groups when it is bound.
     WaitingUsers,
+    /// A SAML directory. 0.6.0 would send its people to OpenID Connect, and find no provider there.
+    Saml,
 }
 
 impl Feature {
@@ -32,7 +34,7 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::OpaqueCursors | Self::WaitingUsers => Version(0, 7),
+            Self::OpaqueCursors | Self::WaitingUsers | Self::Saml => Version(0, 7),
         }
     }
 }

@@ -1,5 +1,7 @@
 //! SSO sign-in: the redirect to an identity provider, and the return from it.
 
+mod saml_provider;
+
 use std::collections::BTreeMap;
 
 use api::{
@@ -47,7 +49,9 @@ const MAX_RETURN_STATE_BYTES: usize = 32_000;
 const ACCOUNT: &str = "/account";
 
 pub(crate) fn routes() -> Router<Gateway> {
-    Router::new().route("/directories/{id}/return", get_post(come_back, forward_form))
+    Router::new()
+        .route("/directories/{id}/return", get_post(come_back, forward_form))
+        .merge(saml_provider::routes())
 }
 
 #[derive(Template)]

@@ -34,16 +34,23 @@ struct SecretWarning {
     path: String,
     display_name: String,
     is_refused: bool,
+    /// True for the uploaded certificate of a SAML provider.
+    is_certificate: bool,
     expires_on: String,
 }
 
 impl SecretWarning {
     fn of_directory(directory: Directory) -> Option<Self> {
+        let is_certificate = directory.is_saml();
         (directory.is_secret_refused || directory.is_secret_expiring).then(|| Self {
+            is_certificate,
             path: format!("/platform/directories/{}", directory.id),
             display_name: directory.display_name,
             is_refused: directory.is_secret_refused,
-            expires_on: directory.client_secret_expires_on,
+            expires_on: match is_certificate {
+                true => directory.saml_certificate_expires_on,
+                false => directory.client_secret_expires_on,
+            },
         })
     }
 
@@ -52,6 +59,7 @@ impl SecretWarning {
             path: format!("/platform/social-providers/{}", provider.id),
             display_name: provider.display_name,
             is_refused: provider.is_secret_refused,
+            is_certificate: false,
             expires_on: provider.client_secret_expires_on,
         })
     }

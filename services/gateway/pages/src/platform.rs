@@ -60,6 +60,10 @@ pub(crate) fn routes() -> Router<Gateway> {
         )
         .route("/platform/directories", get_post(directories::list, directories::release))
         .route("/platform/directories/{id}", get_post(directory::show, directory::change))
+        .route(
+            "/platform/directories/{id}/saml",
+            get_post(directory::metadata::show, directory::metadata::save),
+        )
         .route("/platform/directories/{id}/conflicts", get(conflicts::list))
         .route(
             "/platform/directories/{id}/conflicts/{conflict_id}",

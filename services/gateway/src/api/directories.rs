@@ -122,7 +122,8 @@ fn creation(path: &'static str) -> Operation {
     Operation::post(path, 201)
         .idempotent()
         .body(changeable())
-        .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
+        .body(Field::some::<Directory>(&["protocol"]))
+        .required(&["display_name", "domains"])
         .body_example(json!({
             "display_name": "Staff",
             "issuer": "https://id.example.com/realms/staff",
@@ -133,7 +134,13 @@ fn creation(path: &'static str) -> Operation {
         .answers::<Directory>()
         .with_location("/api/directories/{id}")
         .with_etag()
-        .refuses(&[ScopeMissing, DirectoryExists, DirectoryDomainTaken, TooManyDirectories])
+        .refuses(&[
+            ScopeMissing,
+            DirectoryExists,
+            DirectoryDomainTaken,
+            TooManyDirectories,
+            UpgradeInProgress,
+        ])
 }
 
 fn changeable() -> Vec<Field> {

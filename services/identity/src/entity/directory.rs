@@ -1,3 +1,4 @@
+use api::identity::v1::Directory;
 use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
 use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
@@ -7,7 +8,7 @@ use crate::{
     entity::directory_domain,
 };
 
-/// A provider of OpenID Connect at which people sign in. `Directory` in the proto describes the fields.
+/// A provider of OpenID Connect or SAML at which people sign in. `Directory` in the proto describes the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "directories")]
 pub(crate) struct Model {
@@ -15,6 +16,7 @@ pub(crate) struct Model {
     pub id: Uuid,
     pub version: i32,
     pub display_name: String,
+    /// It is unique, so a deleted directory, and a SAML draft without metadata, have their own identifier here.
     pub issuer: String,
     pub client_id: String,
     /// The encrypted client secret.
@@ -43,7 +45,7 @@ pub(crate) struct Model {
     pub has_passed_trial: bool,
     /// The version whose words are in `directory_words`.
     pub indexed_version: i32,
-    /// The expiry date as `YYYY-MM-DD`, which sorts by time, or an empty text.
+    /// The expiry date as `YYYY-MM-DD`, which sorts by time, or an empty text. With SAML, that of uploaded certificates.
     pub client_secret_expires_on: String,
     pub is_secret_refused: bool,
     pub scope: String,
@@ -58,6 +60,17 @@ pub(crate) struct Model {
     pub is_deleted: bool,
     /// Set while the clean-up after a deletion is not finished.
     pub clean_up_after: Option<Uuid>,
+    pub is_saml: bool,
+    pub saml_metadata_url: String,
+    pub saml_metadata: String,
+    pub saml_subject_attribute: String,
+    /// From the provider's metadata. Empty until a draft has that.
+    pub saml_sign_in_url: String,
+    /// From the provider's metadata: certificates in Base64, separated by spaces.
+    pub saml_certificates: String,
+    pub saml_metadata_failure: String,
+    /// The last attempt to read `saml_metadata_url`. `None` without such a URL.
+    pub saml_read_at: Option<DateTimeUtc>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -72,9 +85,16 @@ impl Model {
 
     /// Returns true if two different stable identifiers in SSO and SCIM mean two people.
     pub(crate) fn requires_equal_ids(&self) -> bool {
-        self.requires_equal_ids.unwrap_or_else(|| {
-            IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) || is_okta(&self.issuer)
+        let known_subjects = [Directory::ENTRA_SUBJECT, Directory::OKTA_SUBJECT];
+        self.requires_equal_ids.unwrap_or_else(|| match self.is_saml {
+            true => known_subjects.contains(&self.saml_subject_attribute.as_str()),
+            false => IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) || is_okta(&self.issuer),
         })
+    }
+
+    /// Returns true for a SAML draft whose provider is not known yet.
+    pub(crate) fn lacks_metadata(&self) -> bool {
+        self.is_saml && self.saml_sign_in_url.is_empty()
     }
 
     /// Returns the domains, also of a draft.

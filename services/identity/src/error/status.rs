@@ -89,6 +89,7 @@ impl From<Error> for Status {
             }
             Error::DirectoryIsDraft => DirectoryIsDraft,
             Error::TrialRequired => TrialRequired,
+            Error::UpgradeInProgress => UpgradeInProgress,
             Error::ConflictNotFound => ConflictNotFound,
             Error::ConflictNotResolved | Error::ConflictOpen => ConflictNotResolved,
             Error::DirectorySearchOff => DirectorySearchOff,

@@ -51,6 +51,9 @@ pub(crate) const PASSKEY_SIGN_INS: RateLimit =
 /// SSO sign-ins that one network begins, except in `unlimited_networks`.
 pub(crate) const SSO_SIGN_INS: RateLimit =
     RateLimit::new("sso", 2_000, RateLimit::HOUR, CountLocally);
+/// SAML sign-ins that one browser begins from a provider's portal. It ends the loop with a provider that answers no request.
+pub(crate) const PORTAL_SIGN_INS: RateLimit =
+    RateLimit::new("sso:portal", 3, RateLimit::MINUTE, CountLocally);
 /// Device logins (`usher login`) that one network begins.
 pub(crate) const DEVICE_LOGINS: RateLimit =
     RateLimit::new("device-logins", 100, RateLimit::HOUR, CountLocally);

@@ -28,6 +28,16 @@ ALTER TABLE directories ADD COLUMN requires_equal_ids boolean;
 UPDATE directories SET requires_equal_ids = (identifier_relation = 2) WHERE identifier_relation IN (2, 3);
 ALTER TABLE directories ADD COLUMN refuses_address_subjects boolean NOT NULL DEFAULT false;
 
+-- SAML. No row is rewritten.
+ALTER TABLE directories ADD COLUMN is_saml boolean NOT NULL DEFAULT false;
+ALTER TABLE directories ADD COLUMN saml_metadata_url text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_metadata text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_subject_attribute text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_sign_in_url text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_certificates text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_metadata_failure text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN saml_read_at timestamptz;
+
 -- A domain that no directory has at the upgrade counts as released.
 ALTER TABLE domain_claims ADD COLUMN is_released boolean NOT NULL DEFAULT false;
 UPDATE domain_claims SET is_released = true WHERE domain NOT IN (SELECT domain FROM directory_domains);

@@ -3,13 +3,14 @@
 //! | File | Content |
 //! |---|---|
 //! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
+//! | `saml_provider` | SAML, which yields the same claims |
 //! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
 //! | `sign_in_account` | which account an SSO user gets; [`crate::authentication::sign_in::sso::linking`] then links it |
 //! | `removed_domains` | the clean-up after a removed domain or a deletion |
 //! | `trial` | a trial sign-in, which changes no account |
 //! | `ldap` | the search |
 //! | `index` | the words by which the list finds a directory |
-//! | `health`, `metrics` | periodic health checks, and the count of sign-ins |
+//! | `health` | periodic health checks |
 //! | `secret_health` | a client secret that the provider refuses, or that expires |
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
@@ -28,13 +29,12 @@ pub(crate) mod finish_sign_in;
 pub(crate) mod get;
 pub(crate) mod health;
 pub(crate) mod index;
-mod ldap;
+pub(crate) mod ldap;
 pub(crate) mod list;
-mod metrics;
 pub(crate) mod pending_authorisation;
 pub(crate) mod provider;
 pub(crate) mod removed_domains;
-pub(crate) mod search;
+pub(crate) mod saml_provider;
 pub(crate) mod secret_health;
 pub(crate) mod secrets;
 pub(crate) mod settings;
@@ -44,11 +44,12 @@ pub(crate) mod update;
 
 use std::sync::Arc;
 
-use api::identity::v1::Directory;
+use api::identity::v1::{Directory, DirectoryProtocol};
 use kernel::{Fields, SealKey, Uuid, parse_id};
 use service::{Caller, HttpClient, Infra};
+use tokio::sync::Semaphore;
 
-use self::provider::{Client, metadata::Metadata};
+use self::provider::{Client, metadata::Metadata, metrics};
 use crate::{
     Identity,
     entity::directory,
@@ -58,6 +59,8 @@ use crate::{
 
 /// Directories (SSO identity providers) of the platform.
 const MAX_DIRECTORIES: u64 = 10_000;
+/// Internal: SAML responses that one process verifies at the same time.
+const MAX_SAML_VERIFICATIONS: usize = 2;
 
 /// The keys and the client with which Usher talks to directories and social providers.
 pub(crate) struct Connections {
@@ -77,6 +80,9 @@ pub(crate) struct Connections {
     uses_basic_auth: moka::future::Cache<Uuid, bool>,
     /// The directories whose last LDAP search for a name has failed.
     failed_searches: moka::future::Cache<Uuid, ()>,
+    /// Each SAML directory with the minutes in which an unknown signature has made this process read its metadata.
+    saml_readings: moka::future::Cache<(Uuid, i64), ()>,
+    saml_verifications: Arc<Semaphore>,
 }
 
 impl Connections {
@@ -92,6 +98,10 @@ impl Connections {
             nonce_key: infra.seal_key("directory-nonce"),
             sign_ins: metrics::SignInCounter::new(),
             failed_searches: moka::future::Cache::new(MAX_DIRECTORIES),
+            saml_readings: moka::future::Cache::builder()
+                .time_to_live(std::time::Duration::from_secs(60))
+                .build(),
+            saml_verifications: Arc::new(Semaphore::new(MAX_SAML_VERIFICATIONS)),
             uses_basic_auth: moka::future::Cache::new(MAX_DIRECTORIES),
             invalid_tokens: moka::future::Cache::builder()
                 .time_to_live(std::time::Duration::from_mins(15))
@@ -117,20 +127,37 @@ async fn find_by_id(identity: &Identity, id: Uuid) -> Result<directory::Model, E
 
 /// Converts a directory for the API, without its secrets.
 fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) -> Directory {
+    let service = row.is_saml.then(|| saml_provider::service(identity, row.id));
+    let protocol =
+        if row.is_saml { DirectoryProtocol::Saml } else { DirectoryProtocol::OpenidConnect };
     Directory {
         is_draft: row.is_draft(),
         has_passed_trial: row.is_draft() && row.has_passed_trial,
         has_conflicts: None,
         requires_equal_ids: Some(row.requires_equal_ids()),
-        redirect_url: Client::from(&row).redirect_url(identity),
+        protocol: protocol.into(),
+        redirect_url: match &service {
+            Some(service) => service.reply_url.clone(),
+            None => Client::from(&row).redirect_url(identity),
+        },
+        saml_audience: service.map(|service| service.entity_id).unwrap_or_default(),
+        saml_certificate_expires_on: saml_provider::last_day(&row),
         is_secret_expiring: secret_health::is_expiring(Client::from(&row), identity.clock.now()),
         is_secret_refused: row.is_secret_refused,
         id: row.id.to_string(),
+        issuer: if row.lacks_metadata() { String::new() } else { row.issuer },
         display_name: row.display_name,
-        issuer: row.issuer,
         client_id: row.client_id,
         client_secret: String::new(),
-        client_secret_expires_on: row.client_secret_expires_on,
+        client_secret_expires_on: if row.is_saml {
+            String::new()
+        } else {
+            row.client_secret_expires_on
+        },
+        saml_metadata_url: row.saml_metadata_url,
+        saml_metadata: row.saml_metadata,
+        saml_subject_attribute: row.saml_subject_attribute,
+        saml_metadata_failure: row.saml_metadata_failure,
         scope: row.scope,
         form_post: row.uses_form_post,
         domains,

@@ -22,6 +22,7 @@ use crate::{
     directory::{DEVELOPMENT, GRACE, Provider, flow_2, go_on, staff},
 };
 
+mod broker;
 mod first_connection;
 mod moving_in;
 mod saml;

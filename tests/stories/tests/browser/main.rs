@@ -34,6 +34,7 @@ mod readme;
 mod registered;
 mod requests;
 mod reviews;
+mod saml;
 mod schools;
 mod scim;
 mod settings;

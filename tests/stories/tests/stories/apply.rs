@@ -4,6 +4,7 @@ mod apis;
 mod attributes;
 mod bookings;
 mod client_id;
+mod saml;
 mod social_providers;
 mod workloads;
 

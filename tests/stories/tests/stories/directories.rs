@@ -15,6 +15,7 @@ mod joining;
 mod pages;
 mod password_accounts;
 mod phone;
+mod saml;
 mod search;
 mod tokens;
 mod trial;

@@ -39,6 +39,7 @@ pub const PUBLIC: &[&str] = &[
     "usher.identity.v1.DirectoryService/BeginDirectorySignIn",
     "usher.identity.v1.DirectoryService/FindDirectory",
     "usher.identity.v1.DirectoryService/FinishDirectorySignIn",
+    "usher.identity.v1.DirectoryService/ReceiveSamlResponse",
     "usher.identity.v1.FactorService/AnswerFactorChallenge",
     "usher.identity.v1.FactorService/BeginLinkChallenge",
     "usher.identity.v1.FactorService/CancelFactorReset",

@@ -76,6 +76,7 @@ fn chains() -> Vec<(Parser, Vec<u8>, &'static str)> {
         (Workbook, format!("<c t='inlineStr'><is>{}</is></c>", nested("<r>", "", "</r>", 20_000)), "Ok("),
         (Workbook, format!("<c><f>{}</f></c>", nested("(", "", ")", 50_000)), "Ok("),
         (Workbook, format!("<c{}/>", " a=''".repeat(20_000)), "Ok("),
+        (Saml, nested("<a>", "", "</a>", 19_000), "nested too deeply"),
         (Fluent, nested("{", "\"a\"", "}", 8_000), "80 pairs of brackets"),
         (Fluent, nested("{", "\"a\"", "}", 80), "language.ftl"),
         (Fluent, nested("{ 1 ->\n *[one] ", "a", "\n }", 80), "language.ftl"),

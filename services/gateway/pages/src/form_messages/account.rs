@@ -127,9 +127,18 @@ pub(crate) const DIRECTORY: &[Row] = &[
     (Field("directory.scope"), "scope", "directory-scope.wrong"),
     (Field("directory.search_organisation_ids"), "organisation", "directory-organisation.wrong"),
     (Reason(DirectoryExists), "issuer", "directory-issuer.taken"),
-    (Reason(TooManyDirectories), "issuer", "directory-too-many"),
+    (Reason(TooManyDirectories), "display_name", "directory-too-many"),
+    (Reason(UpgradeInProgress), "display_name", "saml-upgrade"),
     (Reason(DirectoryDomainTaken), "domains", "directory-domains.taken"),
     (Reason(TrialRequired), "draft", "directory-activate.untried"),
+];
+
+/// Saving the metadata of a SAML provider.
+pub(crate) const SAML_METADATA: &[Row] = &[
+    (Field("directory.saml_subject_attribute"), "attribute", "directory-enter"),
+    (Reason(EtagMismatch), "metadata_url", "directory-changed"),
+    (Reason(DirectoryExists), "metadata_url", "directory-issuer.taken"),
+    (Reason(DirectoryDomainTaken), "domains", "directory-domains.taken"),
 ];
 
 /// Creating or changing a social provider.

@@ -1,9 +1,11 @@
+pub(super) mod metadata;
+
 use api::{
     Reason,
     identity::v1::{
         ActivateDirectoryRequest, CheckDirectoryRequest, CreateDirectoryDraftRequest,
-        DeleteDirectoryRequest, Directory, DirectoryFinding, GetDirectoryRequest,
-        UpdateDirectoryRequest, begin_directory_sign_in_request::Person,
+        DeleteDirectoryRequest, Directory, DirectoryFinding, DirectoryProtocol,
+        GetDirectoryRequest, UpdateDirectoryRequest, begin_directory_sign_in_request::Person,
     },
     organisation::v1::GetOrganisationRequest,
 };
@@ -33,8 +35,10 @@ use crate::{
     tabs::Tabs,
 };
 
-/// The identifier in the path of the form for a new directory.
+/// The identifier in the path of the form for a new directory with OpenID Connect.
 const NEW: &str = "new";
+/// The identifier in the path of the form for a new directory with SAML.
+const NEW_SAML: &str = "new-saml";
 
 /// The fields that the form always saves. An empty secret keeps the stored one.
 // Serves 0.6: the form also sends `stored_expiry` and `stored_request`, without which that gateway would not clear the
@@ -61,6 +65,7 @@ struct OneDirectory {
     tabs: Tabs,
     /// The stored directory. `None` for a new one.
     stored: Option<Directory>,
+    is_saml: bool,
     /// The values in the form.
     shown: Directory,
     /// The identifier and the name of each organisation that may search.
@@ -87,7 +92,7 @@ impl OneDirectory {
         let tabs = tabs(gateway, person, "directories").await?;
         tabs.require_platform_owner()?;
         let stored = match id {
-            NEW => None,
+            NEW | NEW_SAML => None,
             id => {
                 gateway
                     .directories(person.clone())
@@ -120,6 +125,7 @@ impl OneDirectory {
         notices.warn_of_secrets(stored.clone());
         Ok(Self {
             tabs,
+            is_saml: stored.as_ref().map_or(id == NEW_SAML, Directory::is_saml),
             stored,
             shown,
             organisations,
@@ -134,7 +140,12 @@ impl OneDirectory {
     }
 
     fn path(&self) -> String {
-        format!("/platform/directories/{}", self.stored.as_ref().map_or(NEW, |it| &it.id))
+        let new = if self.is_saml { NEW_SAML } else { NEW };
+        format!("/platform/directories/{}", self.stored.as_ref().map_or(new, |stored| &stored.id))
+    }
+
+    fn mfa_hint(&self) -> String {
+        translate(if self.is_saml { "saml-mfa" } else { "directory-mfa.hint" })
     }
 
     fn is_draft(&self) -> bool {
@@ -149,7 +160,7 @@ impl OneDirectory {
     }
 }
 
-/// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` an empty one.
+/// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` or `new-saml` an empty one.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(
@@ -216,8 +227,13 @@ pub(super) async fn change(
         }
         Err(rejection) => rejection.explain(form_messages::DIRECTORY)?,
     };
-    let content =
+    let mut content =
         OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
+    // These have a form of their own.
+    if let Some(stored) = &content.stored {
+        content.shown.saml_metadata_url.clone_from(&stored.saml_metadata_url);
+        content.shown.saml_subject_attribute.clone_from(&stored.saml_subject_attribute);
+    }
     Ok(OneDirectory { organisation, matches, errors, ..content }.into_page())
 }
 
@@ -244,7 +260,10 @@ async fn save(
     let mut typed = Directory { id: id.to_owned(), ..read(form) };
     typed.search_organisation_ids.extend(Some(added).filter(|it| !it.is_empty()));
     let mut directories = gateway.directories(person.clone());
-    let saved = if id == NEW {
+    let saved = if id == NEW || id == NEW_SAML {
+        if id == NEW_SAML {
+            typed.set_protocol(DirectoryProtocol::Saml);
+        }
         let request = CreateDirectoryDraftRequest {
             directory: Some(typed),
             request_id: form.text("request_id").to_owned(),

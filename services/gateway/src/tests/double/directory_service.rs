@@ -46,6 +46,8 @@ answering!(DirectoryService as services {
         ReleaseWorkDomainResponse {};
     finish_directory_sign_in(FinishDirectorySignInRequest) -> FinishDirectorySignInResponse =
         FinishDirectorySignInResponse { failure: DirectoryFailure::OtherPerson.into(), ..Default::default() };
+    receive_saml_response(ReceiveSamlResponseRequest) -> ReceiveSamlResponseResponse =
+        ReceiveSamlResponseResponse::default();
     check_directory(CheckDirectoryRequest) -> CheckDirectoryResponse =
         CheckDirectoryResponse::default();
 });

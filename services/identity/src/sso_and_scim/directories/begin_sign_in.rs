@@ -6,9 +6,10 @@ use kernel::{EmailAddress, Fields, Malformed, parse_id};
 use service::Caller;
 
 use super::{
-    find_for_owner,
+    find_by_id, find_for_owner,
     pending_authorisation::{AuthorisationRequest, PendingAuthorisation},
     provider::round_trip::{self, Redirect},
+    saml_provider,
 };
 use crate::{
     Identity,
@@ -21,7 +22,10 @@ use crate::{
     foundation::{
         device::Device,
         links::parse_token,
-        rate_limits::{SSO_SIGN_INS, lockout_duration::count_anonymous},
+        rate_limits::{
+            PORTAL_SIGN_INS, SSO_SIGN_INS,
+            lockout_duration::{Backoff, count_anonymous},
+        },
     },
 };
 
@@ -48,9 +52,9 @@ pub(crate) async fn begin_sign_in(
     let mut fields = Fields::default();
     let person = fields.read(
         "person",
-        person
-            .filter(|it| *it != Person::Connect(false))
-            .ok_or(Malformed("email, link_token, connect or trial_directory_id")),
+        person.filter(|it| *it != Person::Connect(false)).ok_or(Malformed(
+            "email, link_token, connect, trial_directory_id or portal_directory_id",
+        )),
     );
     let max_age_seconds = max_age.map(|it| it.seconds);
     let wanted = AuthorisationRequest {
@@ -77,6 +81,18 @@ pub(crate) async fn begin_sign_in(
             let row = find_for_owner(identity, &caller, &id).await?;
             pending.trial_session = Some(own_session(&caller)?);
             pending.prompt_login = true;
+            return redirect(identity, &row, pending, "", browser_token).await;
+        }
+        Person::PortalDirectoryId(id) => {
+            let id = Fields::only("portal_directory_id", parse_id(&id))?;
+            let row = find_by_id(identity, id).await?;
+            if !row.is_saml || row.is_draft() {
+                return Err(Error::DirectoryNotFound);
+            }
+            count_anonymous(identity, SSO_SIGN_INS, device.from).await?;
+            if !browser_token.is_empty() {
+                Backoff::new(PORTAL_SIGN_INS, &browser_token).require(&identity.cache).await?;
+            }
             return redirect(identity, &row, pending, "", browser_token).await;
         }
         Person::Connect(_) => {
@@ -109,7 +125,11 @@ async fn redirect(
     login_hint: &str,
     browser_token: String,
 ) -> Result<BeginDirectorySignInResponse, Error> {
-    let Redirect { url, browser_token } =
-        round_trip::redirect(identity, row.into(), pending, login_hint, browser_token).await?;
+    let Redirect { url, browser_token } = if row.is_saml {
+        let url = saml_provider::sign_in_url(identity, row, &pending, login_hint);
+        round_trip::leave(identity, row.into(), pending, url, browser_token).await?
+    } else {
+        round_trip::redirect(identity, row.into(), pending, login_hint, browser_token).await?
+    };
     Ok(BeginDirectorySignInResponse { url, browser_token })
 }

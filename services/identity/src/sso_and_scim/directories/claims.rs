@@ -67,11 +67,7 @@ impl Claims {
 
     /// Returns the claims as a trial sign-in shows them.
     pub(crate) fn shown(&self) -> HashMap<String, String> {
-        let cut = |text: &str| String::from_iter(text.chars().take(500));
-        let shown = self.all.as_object().into_iter().flatten().filter(|(name, value)| {
-            !value.is_null() && !matches!(name.as_str(), "nonce" | "at_hash" | "c_hash")
-        });
-        shown.take(100).map(|(name, value)| (cut(name), cut(&value.to_string()))).collect()
+        show(&self.all)
     }
 
     pub(super) fn verified_email(&self) -> Option<&EmailAddress> {
@@ -86,6 +82,15 @@ impl Claims {
     pub(super) fn has_amr(&self) -> bool {
         !json::list(&self.all["amr"]).is_empty()
     }
+}
+
+/// Returns the members of an object as a trial sign-in shows them.
+pub(super) fn show(claims: &Value) -> HashMap<String, String> {
+    let cut = |text: &str| String::from_iter(text.chars().take(500));
+    let shown = claims.as_object().into_iter().flatten().filter(|(name, value)| {
+        !value.is_null() && !matches!(name.as_str(), "nonce" | "at_hash" | "c_hash")
+    });
+    shown.take(100).map(|(name, value)| (cut(name), cut(&value.to_string()))).collect()
 }
 
 /// Prefers the two parts of a name to `name`, which is often written for an address book.

@@ -1,9 +1,12 @@
 use api::identity::v1::{
     CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
-    CreateDirectoryResponse, Directory,
+    CreateDirectoryResponse, Directory, DirectoryProtocol,
 };
-use db::Transaction;
-use kernel::{Fields, Mask, parse_key};
+use db::{
+    Transaction,
+    migration::{Feature, is_blocked},
+};
+use kernel::{Fields, Malformed, Mask, parse_key};
 use sea_orm::{
     ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
     sea_query::{LockType, OnConflict},
@@ -12,6 +15,7 @@ use service::Caller;
 
 use super::{
     MAX_DIRECTORIES, describe, index, publish_change,
+    saml_provider::metadata::Metadata,
     settings::{Settings, parse_issuer},
 };
 use crate::{
@@ -26,7 +30,7 @@ use crate::{
 
 /// Creates a directory. Only the operator may do this, because it can take the invitations at its domains.
 ///
-/// The directory is not called: it may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
+/// Only a SAML provider's metadata is read: the provider may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
 pub(crate) async fn create(
     identity: &Identity,
     caller: &Caller,
@@ -37,7 +41,11 @@ pub(crate) async fn create(
     let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
     let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     require_operator(identity, caller).await?;
-    let settings = parse(identity, &directory.unwrap_or_default(), fields)?;
+    let settings = parse(identity, &directory.unwrap_or_default(), fields).await?;
+    if settings.row.lacks_metadata() {
+        let expected = Malformed("a URL or saml_metadata, except in a draft");
+        return Err(Fields::rejected("directory.saml_metadata_url", expected).into());
+    }
 
     let tx = identity.database.begin().await?;
     if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
@@ -59,7 +67,7 @@ pub(crate) async fn create_draft(
     let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let CreateDirectoryDraftRequest { directory, request_id: _ } = request;
     require_owner(identity, caller).await?;
-    let mut settings = parse(identity, &directory.unwrap_or_default(), fields)?;
+    let mut settings = parse(identity, &directory.unwrap_or_default(), fields).await?;
     settings.row.draft_domains = settings.domains.join(" ");
 
     let tx = identity.database.begin().await?;
@@ -71,26 +79,45 @@ pub(crate) async fn create_draft(
     Ok(key.commit(tx, CreateDirectoryDraftResponse { directory }).await?)
 }
 
-fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<Settings, Error> {
+async fn parse(
+    identity: &Identity,
+    wanted: &Directory,
+    mut fields: Fields,
+) -> Result<Settings, Error> {
+    let id = identity.clock.new_id();
+    let issuer = match (wanted.is_saml(), wanted.issuer.trim()) {
+        (false, issuer) => parse_issuer(identity, issuer),
+        (true, "") => Ok(id.to_string()),
+        (true, _) => Err(Malformed("no value, because SAML metadata names the issuer")),
+    };
+    if DirectoryProtocol::try_from(wanted.protocol).is_err() {
+        fields.reject("directory.protocol", Malformed("openid_connect or saml"));
+    }
     let row = directory::Model {
-        id: identity.clock.new_id(),
+        id,
         version: 1,
         refuses_address_subjects: true,
-        issuer: fields
-            .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
-            .unwrap_or_default(),
+        is_saml: wanted.is_saml(),
+        issuer: fields.read("directory.issuer", issuer).unwrap_or_default(),
         created_at: identity.clock.now(),
         ..Default::default()
     };
     let mut settings = Settings { row, domains: Vec::new() };
-    settings.apply(identity, wanted, &Mask::of(&Directory::CHANGEABLE), &mut fields)?;
+    let mask = Mask::of(&Directory::CHANGEABLE);
+    settings.apply(identity, wanted, &mask, &mut fields)?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
+    }
+    if let Some(metadata) = Metadata::of_request(identity, &settings.row, wanted, &mask).await? {
+        metadata.apply_to(&mut settings.row, identity.clock.now());
     }
     Ok(settings)
 }
 
 async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Result<(), Error> {
+    if settings.row.is_saml && is_blocked(tx, Feature::Saml).await? {
+        return Err(Error::UpgradeInProgress);
+    }
     // There is one owner, so this lock lets one call count at a time.
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
     owner.lock(LockType::Update).one(&**tx).await?;

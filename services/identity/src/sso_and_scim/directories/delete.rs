@@ -49,6 +49,7 @@ pub(crate) async fn delete(
         has_passed_trial: false,
         issuer: id.to_string(),
         search_organisations: String::new(),
+        saml_read_at: None,
         ..row
     };
     let ended = removed_domains::begin(identity, &tx, deleted, &former_domains).await?;

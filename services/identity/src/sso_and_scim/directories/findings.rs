@@ -5,18 +5,23 @@ use api::identity::v1::{DirectoryFailure::Unavailable, DirectoryFinding};
 use super::{
     ldap,
     provider::{Client, Provider, metadata::NO_SIGN_IN},
-    secret_health, secrets,
+    saml_provider, secret_health, secrets,
 };
 use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
 
-const PROVIDER_HINT: &str = "start the identity provider, let the identity service reach it, or add its CA certificate to authorities";
+pub(super) const PROVIDER_HINT: &str = "start the identity provider, let the identity service reach it, or add its CA certificate to authorities";
 pub(super) const BROKER_HINT: &str = "check the issuer. A provider that has only OAuth 2.0, such as GitHub, cannot work without a broker such as Keycloak";
 const CLIENT_HINT: &str = "correct client_id and client_secret; secrets of Entra ID expire";
 
 /// Tests the provider, Usher's client there, the claims of the last sign-in, and the search.
 pub(super) async fn examine(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
-    let (mut findings, search) =
-        tokio::join!(examine_client(identity, row.into()), search(identity, row));
+    let provider = async {
+        match row.is_saml {
+            true => saml_provider::findings::examine(identity, row).await,
+            false => examine_client(identity, row.into()).await,
+        }
+    };
+    let (mut findings, search) = tokio::join!(provider, search(identity, row));
     findings.push(claims(row));
     if row.trusts_mfa && row.has_amr_claim == Some(false) {
         findings.push(missing_amr(row));
@@ -83,6 +88,12 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
     });
     let failure = failure.unwrap_or_default();
     match row.has_address_claim {
+        Some(_) if row.is_saml => good("claims", format!("a valid assertion has arrived{failure}")),
+        None if row.is_saml => warning(
+            "claims",
+            format!("no valid assertion has arrived yet{failure}"),
+            "make a trial sign-in on the directory's page",
+        ),
         Some(true) => good("claims", format!("the last token had {claim}{failure}")),
         Some(false) if row.issuer.trim_end_matches('/').ends_with("/adfs") => warning(
             "claims",
@@ -106,6 +117,7 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
 
 pub(super) fn address_hint(row: &directory::Model) -> &'static str {
     match IssuerKind::of(&row.issuer) {
+        _ if row.is_saml => "let the identity provider send one address in the attribute email",
         Ok(IssuerKind::Entra) => {
             "add the optional claims email and xms_edov to the ID token of the app registration"
         }
@@ -114,7 +126,7 @@ pub(super) fn address_hint(row: &directory::Model) -> &'static str {
 }
 
 pub(crate) fn failed_trial(reason: &str) -> DirectoryFinding {
-    let hint = "correct the client at the identity provider, and repeat the trial sign-in";
+    let hint = "correct the settings, and repeat the trial sign-in";
     bad("claims", format!("the trial sign-in failed: {reason}"), hint)
 }
 

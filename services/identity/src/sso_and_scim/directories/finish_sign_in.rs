@@ -7,11 +7,12 @@ use sea_orm::EntityTrait as _;
 use super::{
     claims::Claims,
     failure::{Failure, Mismatch},
-    pending_authorisation::PendingAuthorisation,
+    pending_authorisation::{PendingAuthorisation, SamlAnswer},
     provider::{
         Client,
         round_trip::{Callback, read_answer},
     },
+    saml_provider,
     sign_in_account::{self, AccountMatch},
     trial,
 };
@@ -65,16 +66,24 @@ pub(crate) async fn finish_sign_in(
         directory_display_name: row.display_name.clone(),
         ..Default::default()
     };
-    let callback = Callback { provider_id: directory_id, code, iss, error };
-    let person = read_answer(identity, Client::from(&row), &pending, callback).await;
+    let person = if row.is_saml {
+        saml_provider::claims::read(&row, &pending)
+    } else {
+        let callback = Callback { provider_id: directory_id, code, iss, error };
+        read_answer(identity, Client::from(&row), &pending, callback).await
+    };
     if let Ok(claims) = &person {
         let has_address_claim = claims.is_verified.is_some();
         directory::record_token(&identity.database, &row, has_address_claim, claims.has_amr())
             .await?;
     }
     if let Some(session) = pending.trial_session {
-        let trial = Some(trial::finish(identity, &row, session, person).await?);
-        return Ok(FinishDirectorySignInResponse { trial, ..answer });
+        let mut trial = trial::finish(identity, &row, session, person).await?;
+        // The attributes show how to repair a refused subject, so they come with a failure too.
+        if let Some(SamlAnswer { outcome: Ok(assertion), .. }) = &pending.saml_answer {
+            trial.claims = saml_provider::claims::shown(assertion);
+        }
+        return Ok(FinishDirectorySignInResponse { trial: Some(trial), ..answer });
     }
     let outcome = match person {
         Ok(claims) => {

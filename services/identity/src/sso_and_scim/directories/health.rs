@@ -84,7 +84,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
     );
     let expiring = Gauge::new(
         "usher_directory_secrets_expiring",
-        "Directories and social providers whose client secret expires within 30 days, or has expired",
+        "Directories and social providers whose client secret or uploaded certificate expires within 30 days, or has expired",
     );
     let state = (identity, gauge, expiring, Mutex::<State>::default());
     let timer =
@@ -137,9 +137,14 @@ async fn run_round(identity: &Identity, state: &mut State) -> Result<(), DbErr> 
 
     let rows =
         directory::active().filter(Column::Id.is_in(due(in_use, checks))).all(database).await?;
+    // The reading of a SAML provider's metadata has its own timer, and Usher makes no other call there.
+    let check_sso = async |row: &directory::Model| match row.is_saml {
+        true => Some(row.saml_metadata_failure.is_empty()),
+        false => is_provider_up(identity, row.into(), checks.get(&row.id)).await,
+    };
     let search = |row| ldap::probe(identity, row);
     let (sso, ldap) = tokio::join!(
-        join_all(rows.iter().map(|row| is_provider_up(identity, row.into(), checks.get(&row.id)))),
+        join_all(rows.iter().map(check_sso)),
         probe_ldap(&rows, refused, identity.clock.now(), search)
     );
     *round += 1;

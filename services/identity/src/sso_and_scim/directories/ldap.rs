@@ -3,6 +3,7 @@
 mod connection;
 mod failure;
 mod filter;
+pub(crate) mod search;
 
 use std::time::Duration;
 

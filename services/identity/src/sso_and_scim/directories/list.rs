@@ -116,7 +116,7 @@ async fn read(identity: &Identity, ids: &[Uuid]) -> Result<Vec<Directory>, DbErr
             .chain(row.draft_domains.split_whitespace().map(str::to_owned))
             .collect();
         let has_conflicts = Some(in_conflict.contains(&row.id));
-        Directory { has_conflicts, ..describe(identity, row, own) }
+        Directory { has_conflicts, saml_metadata: String::new(), ..describe(identity, row, own) }
     };
     Ok(rows.into_iter().map(describe).collect())
 }

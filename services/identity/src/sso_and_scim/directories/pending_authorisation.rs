@@ -42,6 +42,16 @@ pub(crate) struct PendingAuthorisation {
     pub return_state: String,
     /// The identity that a social provider has returned, while the person is asked about its address.
     pub unconfirmed: Option<SocialLogin>,
+    /// The outcome of a SAML provider's response, until the browser has shown its cookie.
+    pub saml_answer: Option<SamlAnswer>,
+}
+
+/// A SAML response after its verification.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SamlAnswer {
+    pub outcome: Result<saml::Assertion, saml::Refusal>,
+    /// The hash of the entity ID and the certificates that have decided that.
+    pub provider_hash: [u8; 32],
 }
 
 /// The fields that the requests for an SSO sign-in and for a social one share.
@@ -92,24 +102,25 @@ impl PendingAuthorisation {
         identity: &Identity,
         browser_token: &str,
     ) -> Result<(), Error> {
+        self.insert(identity, hash(browser_token)).await
+    }
+
+    async fn insert(&self, identity: &Identity, browser_hash: String) -> Result<(), Error> {
         let json = serde_json::to_vec(self).map_err(|error| Error::Internal(error.to_string()))?;
         let state = URL_SAFE_NO_PAD.encode(encryption::encrypt(
             &identity.directories.secret_key,
             self.id,
             json,
         )?);
-        let row = ticket::Model::new(
-            self.id,
-            Purpose::Directory,
-            hash(browser_token),
-            identity.clock.now(),
-        );
+        let row =
+            ticket::Model::new(self.id, Purpose::Directory, browser_hash, identity.clock.now());
         // An unconfirmed identity is erased with its account.
         let user_id = self.unconfirmed.as_ref().map(|it| it.link.user_id);
         let row = ticket::Model {
             state,
             user_id,
-            application_id: self.application_to_return_to(),
+            // A ticket with an application is kept for a day, but a person's attributes should not be.
+            application_id: self.application_to_return_to().filter(|_| self.saml_answer.is_none()),
             ..row
         };
         let insert = ticket::Entity::insert(row.into_active_model());
@@ -126,6 +137,38 @@ impl PendingAuthorisation {
         state: &str,
         browser_token: &str,
     ) -> Result<Self, Error> {
+        let (row, pending) = Self::load(identity, state).await?;
+        let is_own = row.address == hash(browser_token);
+        // An answer that has reached another browser must not wait until the one that began learns its secret.
+        if !is_own && pending.saml_answer.is_none() {
+            return Err(pending.into_refusal());
+        }
+        let is_taken = consume(identity, &row).await?;
+        if is_own && is_taken { Ok(pending) } else { Err(pending.into_refusal()) }
+    }
+
+    /// Ends a sign-in that waits for a directory's SAML response, and stores its answer under a new `state`.
+    ///
+    /// The response comes without cookies, and the first `state` is known to the browser that began. If that could
+    /// finish the sign-in, its user would only have to get a colleague to open the provider's URL.
+    pub(super) async fn answer(
+        identity: &Identity,
+        state: &str,
+        directory: Uuid,
+        verify: impl AsyncFnOnce(&Self) -> Result<SamlAnswer, Error>,
+    ) -> Result<String, Error> {
+        let (row, pending) = Self::load(identity, state).await?;
+        let is_waiting = pending.directory == directory && pending.saml_answer.is_none();
+        if !is_waiting || !consume(identity, &row).await? {
+            return Err(Error::ChallengeInvalid);
+        }
+        let saml_answer = Some(verify(&pending).await?);
+        let answered = Self { id: identity.clock.new_id(), saml_answer, ..pending };
+        answered.insert(identity, row.address).await?;
+        Ok(answered.state(identity))
+    }
+
+    async fn load(identity: &Identity, state: &str) -> Result<(ticket::Model, Self), Error> {
         let id = identity.directories.state_key.open(state).ok_or(Error::ChallengeInvalid)?.id;
         let row = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
         let row = row.ok_or(Error::ChallengeInvalid)?;
@@ -133,15 +176,8 @@ impl PendingAuthorisation {
             .decode(&row.state)
             .ok()
             .and_then(|it| encryption::decrypt(&identity.directories.secret_key, id, &it));
-        let pending: Self =
-            json.and_then(|it| serde_json::from_slice(&it).ok()).ok_or(Error::ChallengeInvalid)?;
-        if row.address != hash(browser_token)
-            || row.state_at(identity.clock.now()) != ChallengeState::Pending
-        {
-            return Err(pending.into_refusal());
-        }
-        let deleted = ticket::Entity::delete_by_id(id).exec(identity.database.write()).await?;
-        if deleted.rows_affected == 0 { Err(pending.into_refusal()) } else { Ok(pending) }
+        let pending = json.and_then(|json| serde_json::from_slice(&json).ok());
+        Ok((row, pending.ok_or(Error::ChallengeInvalid)?))
     }
 
     /// Returns the application, if any browser may learn the `return_state`. That of another sign-in may hold an
@@ -175,6 +211,15 @@ impl PendingAuthorisation {
         URL_SAFE_NO_PAD
             .encode(identity.directories.nonce_key.secret(Sealed { id: self.id, generation }))
     }
+}
+
+/// Deletes a ticket that has not expired. Returns false if it has, or if another call was first.
+async fn consume(identity: &Identity, row: &ticket::Model) -> Result<bool, Error> {
+    if row.state_at(identity.clock.now()) != ChallengeState::Pending {
+        return Ok(false);
+    }
+    let deleted = ticket::Entity::delete_by_id(row.id).exec(identity.database.write()).await?;
+    Ok(deleted.rows_affected == 1)
 }
 
 fn hash(browser_token: &str) -> String {

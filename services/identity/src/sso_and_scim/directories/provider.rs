@@ -5,9 +5,10 @@
 
 mod client;
 mod fit;
-mod http;
+pub(super) mod http;
 pub(super) mod json;
 pub(super) mod metadata;
+pub(super) mod metrics;
 pub(crate) mod round_trip;
 mod signed_token;
 

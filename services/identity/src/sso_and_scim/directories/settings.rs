@@ -44,8 +44,9 @@ impl Settings {
         fields: &mut Fields,
     ) -> Result<(), Error> {
         let row = &mut self.row;
+        let mask = &own_fields(row, wanted, mask, fields);
         let earlier_url = row.ldap_url.clone();
-        let texts: [(&str, &str, &mut String, Parser); 9] = [
+        let texts: [(&str, &str, &mut String, Parser); 10] = [
             ("display_name", &wanted.display_name, &mut row.display_name, |it| {
                 DisplayName::parse(it).map(String::from)
             }),
@@ -62,6 +63,12 @@ impl Settings {
             ("ldap_filter", &wanted.ldap_filter, &mut row.ldap_filter, ldap::parse_filter),
             ("authorities", &wanted.authorities, &mut row.authorities, parse_authorities),
             ("scope", &wanted.scope, &mut row.scope, parse_scope),
+            (
+                "saml_subject_attribute",
+                &wanted.saml_subject_attribute,
+                &mut row.saml_subject_attribute,
+                parse_line,
+            ),
         ];
         for (name, text, stored, parse) in texts.into_iter().filter(|(name, ..)| mask.has(name)) {
             *stored = fields
@@ -144,6 +151,34 @@ impl Settings {
         let existing = directory_domain::Entity::find_by_id(domain.clone()).one(&**tx).await?;
         Err(Error::DirectoryDomainTaken(domain.clone(), existing.map(|it| it.directory_id)))
     }
+}
+
+/// Returns a mask without the fields of the other protocol, and notes each of them that has a value.
+fn own_fields(
+    row: &directory::Model,
+    wanted: &Directory,
+    mask: &Mask,
+    fields: &mut Fields,
+) -> Mask {
+    let foreign: &[_] = match row.is_saml {
+        true => &[
+            ("client_id", !wanted.client_id.is_empty()),
+            ("client_secret", !wanted.client_secret.is_empty()),
+            ("client_secret_expires_on", !wanted.client_secret_expires_on.is_empty()),
+            ("scope", !wanted.scope.is_empty()),
+            ("form_post", wanted.form_post),
+        ],
+        false => &[
+            ("saml_metadata_url", !wanted.saml_metadata_url.is_empty()),
+            ("saml_metadata", !wanted.saml_metadata.is_empty()),
+            ("saml_subject_attribute", !wanted.saml_subject_attribute.is_empty()),
+        ],
+    };
+    for (name, _) in foreign.iter().filter(|(name, has_value)| mask.has(name) && *has_value) {
+        fields.reject(format!("directory.{name}"), "the directory's protocol has no such setting");
+    }
+    let is_own = |name: &&str| mask.has(name) && foreign.iter().all(|(other, _)| other != name);
+    Mask::of(&Vec::from_iter(Directory::CHANGEABLE.into_iter().filter(is_own)))
 }
 
 pub(crate) type Parser = fn(&str) -> Result<String, Malformed>;

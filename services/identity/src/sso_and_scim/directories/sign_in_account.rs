@@ -350,6 +350,9 @@ async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Resu
 pub(super) fn unverified(row: &directory::Model, claims: &Claims) -> Failure {
     let claim = IssuerKind::of(&row.issuer).unwrap_or(IssuerKind::Standard).address_claim();
     let reason = match (&claims.email, claims.is_verified) {
+        (None, _) | (_, Some(false)) if row.is_saml => {
+            "the assertion does not have exactly one email address".to_owned()
+        }
         _ if claims.has_unusable_email() => "the claim email is not exactly one address".to_owned(),
         (None, _) => "the token has no address in the claim email".to_owned(),
         (_, None) => format!("the token has no {claim}"),

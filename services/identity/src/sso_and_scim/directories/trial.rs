@@ -58,7 +58,13 @@ pub(super) async fn finish(
     }
     // Without a usable address, only a linked account can be found.
     let account = (address.ok || user.is_ok()).then(|| account(row, user.as_ref(), needs_proof));
-    let mut findings = vec![good("claims", "the ID token is valid"), address];
+    let validity = match row.is_saml {
+        true => {
+            format!("the assertion is valid, and the person's lasting ID is {}", claims.subject)
+        }
+        false => "the ID token is valid".to_owned(),
+    };
+    let mut findings = vec![good("claims", validity), address];
     findings.extend(account);
     findings.extend([name(&claims, user.as_ref().ok()), mfa(row, &claims)]);
     Ok(DirectoryTrial { claims: claims.shown(), findings })
@@ -134,6 +140,14 @@ fn name(claims: &Claims, user: Option<&user::Model>) -> DirectoryFinding {
 fn mfa(row: &directory::Model, claims: &Claims) -> DirectoryFinding {
     match (row.trusts_mfa, claims.has_mfa) {
         (false, _) => good("mfa", "trusts_mfa is off, so only Usher's own MFA counts"),
+        (true, true) if row.is_saml => {
+            good("mfa", "the assertion reports MFA, which counts as a strong factor")
+        }
+        (true, false) if row.is_saml => warning(
+            "mfa",
+            "the assertion reports no MFA, so only Usher's own MFA counts",
+            "require MFA at the provider, and have it send multipleauthn, REFEDS MFA, or mfa in an attribute amr",
+        ),
         (true, true) => good("mfa", "amr has mfa, which counts as a strong factor"),
         (true, false) if claims.has_amr() => warning(
             "mfa",

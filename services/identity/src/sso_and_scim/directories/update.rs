@@ -4,9 +4,11 @@ use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
 
 use super::{
-    describe, index,
+    describe, find_by_id, index,
     provider::Client,
-    publish_change, removed_domains, secret_health,
+    publish_change, removed_domains,
+    saml_provider::metadata::Metadata,
+    secret_health,
     settings::{Settings, parse_issuer},
 };
 use crate::{
@@ -18,7 +20,7 @@ use crate::{
 
 /// Changes the fields of a directory that the mask names. Only the operator may do this.
 ///
-/// Only a draft can change its issuer, because the subjects of linked accounts belong to it.
+/// Only a draft can change its issuer or the source of SAML subjects, because the links of accounts rest on both.
 ///
 /// Events: `identity.directory.changed.v1`, `identity.session.logout.v1`.
 pub(crate) async fn update(
@@ -34,6 +36,8 @@ pub(crate) async fn update(
     let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &changeable);
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     require_operator(identity, caller).await?;
+    let metadata =
+        Metadata::of_request(identity, &find_by_id(identity, id).await?, &wanted, &mask).await?;
 
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
@@ -44,7 +48,26 @@ pub(crate) async fn update(
     let mut settings = Settings { domains: row.domains(&tx).await?, row };
     settings.apply(identity, &wanted, &mask, &mut fields)?;
     let row = &mut settings.row;
-    if mask.has("issuer") && row.is_draft() {
+    if let Some(metadata) = metadata {
+        let field = metadata.field();
+        metadata.apply_to(row, identity.clock.now());
+        if !row.is_draft() && row.issuer != before.issuer {
+            let why = format!(
+                "the metadata has another entity ID than {}: create a new directory",
+                before.issuer
+            );
+            fields.reject(field, why);
+        }
+    }
+    if !row.is_draft() && row.saml_subject_attribute != before.saml_subject_attribute {
+        fields.reject("directory.saml_subject_attribute", "only a draft can change it");
+    }
+    if mask.has("issuer") && row.is_saml {
+        fields.reject(
+            "update_mask",
+            Malformed("fields other than issuer, which SAML metadata names"),
+        );
+    } else if mask.has("issuer") && row.is_draft() {
         let issuer = parse_issuer(identity, wanted.issuer.trim());
         row.issuer = fields.read("directory.issuer", issuer).unwrap_or_default();
     } else if mask.has("issuer") {
@@ -60,7 +83,7 @@ pub(crate) async fn update(
             && Client::from(&*row).has_request_of(Client::from(&before));
     }
     // Otherwise a thief of the owner's session could send the stored secret to a server of their own.
-    if origin(&row.issuer) != origin(&before.issuer) && !mask.has("client_secret") {
+    if !row.is_saml && origin(&row.issuer) != origin(&before.issuer) && !mask.has("client_secret") {
         let again = Malformed("the secret again, because the issuer's host has changed");
         return Err(Fields::rejected("directory.client_secret", again).into());
     }
@@ -100,8 +123,10 @@ pub(crate) async fn update(
 }
 
 /// Returns the settings on which the outcome of a trial sign-in depends.
-fn tried_settings(row: &directory::Model) -> ([&str; 4], &[u8]) {
-    ([&row.issuer, &row.client_id, &row.authorities, &row.draft_domains], &row.client_secret)
+fn tried_settings(row: &directory::Model) -> ([&str; 4], [&str; 3], &[u8]) {
+    let general = [&row.issuer, &row.client_id, &row.authorities, &row.draft_domains];
+    let saml = [&row.saml_sign_in_url, &row.saml_certificates, &row.saml_subject_attribute];
+    (general.map(String::as_str), saml.map(String::as_str), &row.client_secret)
 }
 
 fn origin(issuer: &str) -> Option<&str> {

@@ -14,8 +14,16 @@ use super::{
 };
 
 /// The fields that no update changes. A move changes who has access, so it needs a person and a preview.
-pub(super) const FIXED: [&str; 7] =
-    ["parent_id", "organisation_id", "directory_id", "public", "issuer", "preset", "name"];
+pub(super) const FIXED: [&str; 8] = [
+    "parent_id",
+    "organisation_id",
+    "directory_id",
+    "public",
+    "issuer",
+    "protocol",
+    "preset",
+    "name",
+];
 
 /// The secrets of a directory, each with the fields that say whom it belongs to. It is sent again if they change.
 const BOUND_SECRETS: [(&str, &[&str]); 2] =

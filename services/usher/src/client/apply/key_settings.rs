@@ -92,14 +92,22 @@ pub(super) fn first_values(entry: &Entry) -> Vec<Change> {
     protected.into_iter().chain(version).collect()
 }
 
-/// Returns a note if a directory's client secret is refused or expiring, and the changes leave it so.
+/// Returns a note if a directory's client secret or certificate is refused or expiring, and the changes leave it so.
 pub(super) fn renewal_note(current: &DynamicMessage, changes: &[Change]) -> Option<String> {
     const EXPIRY: &str = "client_secret_expires_on";
     let keeps = |field: &str| changes.iter().all(|it| it.field != field);
     if current.has_field_by_name("is_secret_refused") && keeps("client_secret") {
         return Some("the identity provider refuses client_secret; renew it".to_owned());
     }
-    (current.has_field_by_name("is_secret_expiring") && keeps(EXPIRY))
+    if !current.has_field_by_name("is_secret_expiring") {
+        return None;
+    }
+    if current.has_field_by_name("saml_metadata") {
+        let day = text(current, "saml_certificate_expires_on");
+        return (keeps("saml_metadata") && keeps("saml_metadata_url"))
+            .then(|| format!("renew saml_metadata, whose certificate's expiry date is {day}"));
+    }
+    keeps(EXPIRY)
         .then(|| format!("renew client_secret, whose expiry date is {}", text(current, EXPIRY)))
 }
 

@@ -47,6 +47,8 @@ pub enum Parser {
     ScimBody,
     LdapFilter,
     LdapAnswer,
+    /// The XML of a SAML provider's metadata. Responses have the same parser.
+    Saml,
     /// The CBOR of a new passkey's attestation statement.
     PasskeyStatement,
     Bounce,
@@ -128,6 +130,10 @@ impl Scene {
                 self.search(text, vec![done(1, 0x61), done(2, 0x65), done(3, 0x65)]).await
             }
             Parser::LdapAnswer => self.search("", vec![chain.to_vec()]).await,
+            Parser::Saml => {
+                let draft = json!({"display_name": "A", "protocol": "saml", "domains": ["a.example"], "saml_metadata": text});
+                owner.post("/api/directory-drafts", &draft).await.body.to_string()
+            }
             Parser::PasskeyStatement => self.create_passkey(chain).await,
             Parser::Bounce => {
                 let raw = format!("From: mailer-daemon@example.com\n{text}").into();

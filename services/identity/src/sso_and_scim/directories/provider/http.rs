@@ -12,14 +12,18 @@ use crate::Identity;
 const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Our HTTP client, with the certificate authorities of a provider.
-pub(super) struct Http<'a> {
+pub(crate) struct Http<'a> {
     client: &'a HttpClient,
     authorities: &'a str,
 }
 
 impl<'a> Http<'a> {
     pub(super) fn of(identity: &'a Identity, client: Client<'a>) -> Self {
-        Self { client: &identity.directories.http, authorities: client.authorities }
+        Self::trusting(identity, client.authorities)
+    }
+
+    pub(crate) fn trusting(identity: &'a Identity, authorities: &'a str) -> Self {
+        Self { client: &identity.directories.http, authorities }
     }
 
     /// Completes a request for JSON, and sends it.
@@ -32,7 +36,7 @@ impl<'a> Http<'a> {
         self.send(request.map_err(|error| HttpError::Unreachable(error.to_string()))?).await
     }
 
-    pub(super) async fn send(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
+    pub(crate) async fn send(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
         let fetch = self.client.fetch(request, self.authorities);
         let response = tokio::time::timeout(PROVIDER_TIMEOUT, fetch).await.map_err(|_| {
             HttpError::Unreachable(format!("no answer within {} s", PROVIDER_TIMEOUT.as_secs()))

@@ -33,13 +33,25 @@ pub(crate) struct Callback {
 pub(crate) async fn redirect(
     identity: &Identity,
     client: Client<'_>,
-    mut pending: PendingAuthorisation,
+    pending: PendingAuthorisation,
     login_hint: &str,
     browser_token: String,
 ) -> Result<Redirect, Error> {
-    pending.directory = client.id;
     let provider = Provider::discover(identity, client).await;
-    let url = match provider.and_then(|it| it.sign_in_url(&pending, login_hint)) {
+    let url = provider.and_then(|provider| provider.sign_in_url(&pending, login_hint));
+    leave(identity, client, pending, url, browser_token).await
+}
+
+/// Stores the pending authorisation of either protocol, or reports why it has no URL.
+pub(crate) async fn leave(
+    identity: &Identity,
+    client: Client<'_>,
+    mut pending: PendingAuthorisation,
+    url: Result<String, Failure>,
+    browser_token: String,
+) -> Result<Redirect, Error> {
+    pending.directory = client.id;
+    let url = match url {
         Ok(url) => url,
         Err(failure) => {
             failure.report(identity, client).await;
@@ -90,6 +102,15 @@ pub(crate) async fn read_answer(
         ));
     }
     let claims = Provider::discover(identity, client).await?.identify(pending, code).await?;
+    require_recent(client, pending, claims)
+}
+
+/// Refuses a sign-in at the provider that is older than the application allows.
+pub(crate) fn require_recent(
+    client: Client<'_>,
+    pending: &PendingAuthorisation,
+    claims: Claims,
+) -> Result<Claims, Failure> {
     // The person can remove `max_age` from the URL. `Authorise` would answer an older sign-in with the sign-in page.
     let earliest = pending
         .max_age
@@ -99,7 +120,7 @@ pub(crate) async fn read_answer(
             "an application wants a recent sign-in, but the token has no auth_time in seconds"
         }
         (Some(earliest), Some(at)) if at.timestamp() < earliest => {
-            "auth_time is older than max_age allows"
+            "the sign-in (auth_time or AuthnInstant) is older than max_age allows"
         }
         _ => return Ok(claims),
     };

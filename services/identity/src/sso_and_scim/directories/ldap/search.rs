@@ -5,7 +5,7 @@ use kernel::{Fields, Permission, parse_id, sort_key};
 use sea_orm::{ColumnTrait, QueryFilter, QuerySelect, sea_query::Expr};
 use service::Caller;
 
-use super::ldap::{self, LdapFailure, MAX_PEOPLE};
+use super::{LdapFailure, MAX_PEOPLE};
 use crate::{
     Identity,
     domain::search_query::SearchQuery,
@@ -52,7 +52,7 @@ pub(crate) async fn search(
     count(identity, caller).await?;
 
     let results =
-        join_all(directories.iter().map(|row| ldap::find_people(identity, row, Some(&query))))
+        join_all(directories.iter().map(|row| super::find_people(identity, row, Some(&query))))
             .await;
     for (row, result) in directories.iter().zip(results) {
         let found = result.map_err(|LdapFailure { cause, reason }| {

@@ -3,10 +3,10 @@
 use api::identity::v1::DirectoryFailure;
 use service::Counter;
 
-pub(super) struct SignInCounter(Counter);
+pub(crate) struct SignInCounter(Counter);
 
 impl SignInCounter {
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let counter = Counter::new("usher_sso_sign_ins", "SSO sign-ins, by outcome");
         for outcome in ["succeeded", "unavailable", "invalid", "refused"] {
             counter.begin_at_zero(&[("outcome", outcome)]);
@@ -15,7 +15,7 @@ impl SignInCounter {
     }
 
     /// Counts a sign-in. One that continues with MFA has succeeded.
-    pub(super) fn count(&self, outcome: Result<(), DirectoryFailure>) {
+    pub(crate) fn count(&self, outcome: Result<(), DirectoryFailure>) {
         let outcome = match outcome {
             Ok(()) => "succeeded",
             Err(DirectoryFailure::Unavailable) => "unavailable",
