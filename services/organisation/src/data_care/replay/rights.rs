@@ -112,12 +112,11 @@ impl Replay {
             let change = self.service.begin_as_usher(AuditAction::MembersRemove).await?;
             settlement::lock_offered_below(&change, id, place).await?;
             endings::exclude(&change, key).await?;
-            // The record does not say which undos have ended with it, so all earlier ones do.
-            let earlier = removal::Entity::delete_many()
+            // The record does not say which undos have ended with it, and a repeated removal is dated now. So all end.
+            let undos = removal::Entity::delete_many()
                 .filter(removal::Column::SubjectId.eq(id))
-                .filter(removal::Column::RemovedAt.lte(entry.at))
                 .filter(ancestor::is_within(removal::Column::OrganisationId, place));
-            earlier.exec(change.connection()).await?;
+            undos.exec(change.connection()).await?;
             change.commit_as_usher().await?;
         }
         Ok(is_due)

@@ -7,7 +7,7 @@ use sea_orm::{
 
 use super::{
     names::DECLINE,
-    write::{INVITEE, OFFERED},
+    write::{ACCESS, INVITEE, OFFERED},
 };
 use crate::{
     Organisations,
@@ -47,8 +47,8 @@ pub(crate) async fn find_people(
     rights.require(Permission::MembersRead)?;
 
     let database = service.database.read_with_custom_plans();
-    let occurs_as = |column: Column| {
-        let records = audit_record::Entity::find()
+    let is_in = |records: Select<audit_record::Entity>, column: Column| {
+        let records = records
             .select_only()
             .column(Column::Id)
             .filter(
@@ -56,15 +56,19 @@ pub(crate) async fn find_people(
             )
             .filter(ancestor::is_within(Column::OrganisationId, organisation))
             .filter(Column::Refusal.eq(""))
-            .filter(Column::Action.ne(DECLINE))
-            // A mere invitee has not shared the name of their account. Their invitation is found below.
-            .filter(Column::TargetKind.ne(INVITEE))
-            .filter(Column::Details.not_like(format!("%{OFFERED}%")));
+            .filter(Column::Action.ne(DECLINE));
         Expr::exists(records.into_query())
     };
+    // A mere invitee has not shared the name of their account. Their invitation is found below.
+    let is_offered =
+        Column::TargetKind.eq(ACCESS).and(Column::Details.contains(OFFERED.to_string()));
+    let about_others =
+        audit_record::Entity::find().filter(Column::TargetKind.eq(INVITEE).or(is_offered).not());
+    let is_target = is_in(about_others, Column::TargetId);
+    let is_actor = is_in(audit_record::Entity::find(), Column::ActorId);
     let mut found = person::Entity::find()
         .filter(person::Column::UserId.in_subquery(person::named(&query)))
-        .filter(occurs_as(Column::TargetId).or(occurs_as(Column::ActorId)))
+        .filter(is_target.or(is_actor))
         .order_by_asc(person::Column::DisplayName)
         .limit(MAX_PEOPLE)
         .all(database)

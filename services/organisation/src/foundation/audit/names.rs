@@ -6,7 +6,7 @@ use db::DbErr;
 use kernel::{AuditAction, AuditDetail, DetailKind, Time, Uuid};
 use sea_orm::{ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 
-use super::write::{INVITEE, OFFERED};
+use super::write::{ACCESS, INVITEE, OFFERED};
 use crate::{
     domain::{permission::Permission, rights::Rights},
     entity::{
@@ -213,8 +213,8 @@ impl Mentioned {
             if belongs { &mut certain } else { &mut claimed }.extend(row.actor_id);
             claimed.extend(row.on_behalf_of);
             let Model { organisation_id, target_id, invitation_id, access_request_id, .. } = row;
-            let is_invitee =
-                row.target_kind == INVITEE || row.details.contains(&OFFERED.to_string());
+            let is_invitee = row.target_kind == INVITEE
+                || row.target_kind == ACCESS && row.details.contains(&OFFERED.to_string());
             if is_invitee { &mut claimed } else { &mut certain }.extend(target_id);
             let things = [organisation_id, invitation_id, access_request_id];
             certain.extend(things.into_iter().flatten().copied());

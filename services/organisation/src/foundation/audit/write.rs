@@ -16,6 +16,8 @@ use crate::{Organisations, entity::audit_record, foundation::call::Call};
 pub(crate) const FORMER_MEMBER: &str = "former_member";
 /// The kind of target in the removal of a person who was only invited. The log does not name their account.
 pub(crate) const INVITEE: &str = "invitee";
+/// The kind of target in a change of a person's access to an application.
+pub(crate) const ACCESS: &str = "application_access";
 
 /// The detail of a withdrawal of access that only waited. Its target may be a mere invitee, too.
 pub(crate) const OFFERED: AuditDetail = AuditDetail::State("offered");

@@ -115,8 +115,7 @@ pub(crate) fn action_of(effect: &Effect) -> AuditAction {
 fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>) -> Record {
     let record = match effect {
         Effect::AccessGranted { application: id, .. } | Effect::AccessWithdrawn(id, _) => {
-            Record::of("application_access", subject, organisation)
-                .detail(AuditDetail::Application(*id))
+            Record::of(write::ACCESS, subject, organisation).detail(AuditDetail::Application(*id))
         }
         _ => Record::of("membership", subject, organisation),
     };

@@ -775,6 +775,12 @@ async fn a_removal_waits_for_an_earlier_withdrawal_that_has_failed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_removal_of_a_person_without_a_membership_is_repeated_once() {
+    for is_first_removal_lost in [false, true] {
+        repeat_an_exclusion(is_first_removal_lost).await;
+    }
+}
+
+async fn repeat_an_exclusion(is_first_removal_lost: bool) {
     let mut scene = Scene::new().await;
     let school = scene.fixture.organisation(&scene.owner, "School", &scene.root).await;
     let mary = scene.fixture.member("mary@example.com", &school, &["user"]).await;
@@ -787,12 +793,18 @@ async fn the_removal_of_a_person_without_a_membership_is_repeated_once() {
         };
         scene.operator.memberships().remove_membership(request).await.unwrap();
     };
-    remove_at(&school).await;
-    scene.back_up().await;
+    if is_first_removal_lost {
+        scene.back_up().await;
+        remove_at(&school).await;
+    } else {
+        remove_at(&school).await;
+        scene.back_up().await;
+    }
     remove_at(&scene.root).await;
     scene.restore().await;
 
-    for (is_dry_run, expected) in [(true, "Exclusion"), (false, "Exclusion"), (false, "")] {
+    let lost = if is_first_removal_lost { "Rights Exclusion" } else { "Exclusion" };
+    for (is_dry_run, expected) in [(true, lost), (false, lost), (false, "")] {
         assert_eq!(scene.replay(is_dry_run).await, expected);
     }
     let undo = RestoreMembershipRequest {
