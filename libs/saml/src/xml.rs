@@ -66,7 +66,7 @@ fn require_plain_namespaces(text: &str) -> Result<(), Refusal> {
     for tag in text.split('<') {
         for (count, (start, _)) in tag.match_indices("xmlns").enumerate() {
             require(count < MAX_NAMESPACES, "an element has too many namespaces")?;
-            let is_declaration = tag[..start].ends_with([' ', '\t', '\r', '\n']);
+            let is_declaration = tag[..start].ends_with([' ', '\t', '\r', '\n', ':']);
             let mut rest = tag[start..].bytes().take(MAX_NAMESPACE_BYTES);
             let quote = rest.find(|byte| b"\"'".contains(byte));
             let is_short = quote.is_some_and(|quote| rest.any(|byte| byte == quote));

@@ -161,6 +161,7 @@ fn size_depth_and_nodes_are_limited() {
             "too many",
         ),
         (format!("<a xmlns:b=\"{}\"/>", "n".repeat(300)), "namespace is too long"),
+        (format!("<a :xmlns=\"{}\"/>", "n".repeat(300)), "namespace is too long"),
     ] {
         assert_refused(&change(&response, "<p:Status>", &(extra + "<p:Status>")), cause);
     }

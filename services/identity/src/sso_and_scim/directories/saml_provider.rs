@@ -50,7 +50,7 @@ pub(super) fn sign_in_url(
     Ok(url.into())
 }
 
-/// Returns the last day of the certificate that lasts longest, or an empty text if there is none.
+/// Returns the day on which the provider's last certificate expires. It is empty for a draft without metadata.
 pub(super) fn last_day(row: &directory::Model) -> String {
     let end = certificates(row).iter().map(|certificate| certificate.expires_at).max();
     end.map(|end| end.date_naive().to_string()).unwrap_or_default()
