@@ -7,11 +7,7 @@ use api::{
     organisation::v1::{GetDirectoryNoticesRequest, GetDirectoryNoticesResponse},
 };
 use askama::Template;
-use gateway_web::{
-    http::clients::Gateway,
-    request_context::{time_zone, user},
-    time,
-};
+use gateway_web::{http::clients::Gateway, request_context::time_zone, time};
 use kernel::Permission;
 use service::Auth;
 
@@ -19,8 +15,6 @@ use service::Auth;
 #[template(path = "parts/directory_notices.html")]
 pub(crate) struct DirectoryNotices {
     pub found: GetDirectoryNoticesResponse,
-    /// True if the reader can open the page on which changes of mappings are undone.
-    is_owner: bool,
     /// The first directories with open conflicts. Empty on a directory's own pages, which list them.
     in_conflict: Vec<Directory>,
     has_more_in_conflict: bool,
@@ -77,7 +71,6 @@ impl DirectoryNotices {
         let found = gateway.group_mappings(person.clone()).get_directory_notices(request).await;
         Self {
             found: found.map(tonic::Response::into_inner).unwrap_or_default(),
-            is_owner: user().is_some_and(|user| user.is_platform_owner),
             ..Self::default()
         }
     }
@@ -94,40 +87,38 @@ impl DirectoryNotices {
         mappings.any(|it| it.directory_id == directory)
     }
 
-    /// Reads all notices, if the person manages accounts. A refused call would be in the audit log.
+    /// Reads all notices, if the person owns the platform: no other role manages accounts. A refused call would be in
+    /// the audit log.
     pub async fn for_staff(gateway: &Gateway, person: &Auth) -> Self {
-        let mut notices =
-            match gateway.allows_at_platform(person.clone(), Permission::UsersManage).await {
-                Ok(true) => Self::read(gateway, person, "").await,
-                Ok(false) | Err(_) => Self::default(),
-            };
-        if notices.is_owner {
-            let request = ListDirectoriesRequest {
-                page_size: 3,
-                with_secret_warning: true,
-                ..Default::default()
-            };
-            let listed = gateway.directories(person.clone()).list_directories(request).await;
-            let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
-            notices.warn_of_secrets(listed.directories);
-            notices.has_more_secret_warnings =
-                !notices.secret_warnings.is_empty() && !listed.next_page_token.is_empty();
-
-            let request = ListSocialProvidersRequest::default();
-            let listed =
-                gateway.social_providers(person.clone()).list_social_providers(request).await;
-            let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
-            let active = listed.social_providers.into_iter().filter(|it| !it.is_draft);
-            notices.secret_warnings.extend(active.filter_map(SecretWarning::of_social_provider));
-
-            let request =
-                ListDirectoriesRequest { page_size: 3, with_conflicts: true, ..Default::default() };
-            let listed = gateway.directories(person.clone()).list_directories(request).await;
-            let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
-            notices.in_conflict.extend(listed.directories);
-            notices.has_more_in_conflict =
-                !notices.in_conflict.is_empty() && !listed.next_page_token.is_empty();
+        let may = gateway.allows_at_platform(person.clone(), Permission::UsersManage).await;
+        if !may.unwrap_or_default() {
+            return Self::default();
         }
+        let mut notices = Self::read(gateway, person, "").await;
+        let request = ListDirectoriesRequest {
+            page_size: 3,
+            with_secret_warning: true,
+            ..Default::default()
+        };
+        let listed = gateway.directories(person.clone()).list_directories(request).await;
+        let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
+        notices.warn_of_secrets(listed.directories);
+        notices.has_more_secret_warnings =
+            !notices.secret_warnings.is_empty() && !listed.next_page_token.is_empty();
+
+        let request = ListSocialProvidersRequest::default();
+        let listed = gateway.social_providers(person.clone()).list_social_providers(request).await;
+        let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
+        let active = listed.social_providers.into_iter().filter(|it| !it.is_draft);
+        notices.secret_warnings.extend(active.filter_map(SecretWarning::of_social_provider));
+
+        let request =
+            ListDirectoriesRequest { page_size: 3, with_conflicts: true, ..Default::default() };
+        let listed = gateway.directories(person.clone()).list_directories(request).await;
+        let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
+        notices.in_conflict.extend(listed.directories);
+        notices.has_more_in_conflict =
+            !notices.in_conflict.is_empty() && !listed.next_page_token.is_empty();
         notices
     }
 }

@@ -273,8 +273,8 @@ impl Profile {
         request_id_for(&self.request_id, value)
     }
 
-    pub fn role_origins(&self) -> RoleOrigins {
-        RoleOrigins::of(&self.memberships)
+    pub fn role_origins(&self, tabs: &Tabs) -> RoleOrigins {
+        RoleOrigins::of(&self.memberships, tabs)
     }
 
     pub fn has_applications(&self) -> bool {

@@ -2,9 +2,12 @@
 
 use api::organisation::v1::{Membership, RoleOrigin};
 use askama::Template;
-use gateway_web::{markup_with, request_context::user, translate};
+use gateway_web::{markup_with, translate};
 
-use crate::rights::{application_role_name, role_name};
+use crate::{
+    rights::{application_role_name, role_name},
+    tabs::Tabs,
+};
 
 /// A section of a page. It is empty if no role comes from a group.
 #[derive(Template)]
@@ -27,11 +30,11 @@ pub(crate) struct Row {
 
 impl RoleOrigins {
     /// Lists the roles in the organisations, and in those applications that the memberships list.
-    pub fn of(memberships: &[Membership]) -> Self {
+    pub fn of(memberships: &[Membership], tabs: &Tabs) -> Self {
         let rows = memberships.iter().flat_map(|member| {
             member.role_origins.iter().filter_map(move |origin| Row::of(member, origin))
         });
-        Self { rows: rows.collect(), is_owner: user().is_some_and(|user| user.is_platform_owner) }
+        Self { rows: rows.collect(), is_owner: tabs.is_platform_owner }
     }
 }
 

@@ -155,7 +155,7 @@ pub(crate) struct Tab {
     pub icon: &'static str,
     /// The end of the path, after that of the organisation. The tabs of the platform have whole paths.
     pub path: &'static str,
-    /// Empty for a tab of the platform owner alone.
+    /// Empty for a tab of the platform's owners alone.
     pub permissions: &'static [Permission],
 }
 
@@ -174,7 +174,7 @@ pub(crate) struct Tabs {
     pub permissions: Vec<SubjectPermission>,
     /// True for the platform, which has other tabs.
     pub is_platform: bool,
-    /// True at the platform, for its owner. No permission gives their rights.
+    /// True if the person has the role `owner` at the platform, or has its first account.
     pub is_platform_owner: bool,
 }
 
@@ -281,7 +281,9 @@ impl Tabs {
             // Its own name is that of the program, which is on every page.
             organisation.display_name = translate("platform");
         }
-        let is_platform_owner = is_platform && user().is_some_and(|user| user.is_platform_owner);
+        // Only that role may choose a client ID, at any organisation.
+        let is_platform_owner =
+            organisation.may_choose_client_id || user().is_some_and(|user| user.is_platform_owner);
         Ok(Self { organisation, tab: "overview", permissions, is_platform, is_platform_owner })
     }
 
@@ -338,7 +340,7 @@ impl Tabs {
         self.may(permission).then_some(()).ok_or_else(forbidden)
     }
 
-    /// Refuses everybody but the platform owner (403).
+    /// Refuses everybody but the platform's owners (403).
     pub fn require_platform_owner(&self) -> Result<(), Problem> {
         self.is_platform_owner.then_some(()).ok_or_else(forbidden)
     }

@@ -97,16 +97,37 @@ pub(crate) fn require_organisation_service(caller: &Caller) -> Result<(), Error>
     if caller.is_organisation_service() { Ok(()) } else { Err(Error::ScopeMissing("users.invite")) }
 }
 
-/// Requires the operator: the platform owner or the provisioning account.
+/// Requires the operator: a platform owner or the provisioning account.
 pub(crate) async fn require_operator(identity: &Identity, caller: &Caller) -> Result<(), Error> {
     if caller.is_provisioning() { Ok(()) } else { require_owner(identity, caller).await }
 }
 
-/// Requires the platform owner.
+/// Requires a platform owner.
 pub(crate) async fn require_owner(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    match is_owner(identity, caller, Permission::OwnersManage).await? {
+        true => Ok(()),
+        false => Err(Error::ScopeMissing("platform owner")),
+    }
+}
+
+/// Returns true for a person who has a permission at the platform that only the role `owner` gives there.
+///
+/// The first account needs no role, so that nobody can lock it out.
+pub(crate) async fn is_owner(
+    identity: &Identity,
+    caller: &Caller,
+    permission: Permission,
+) -> Result<bool, Error> {
+    if !caller.is_person() {
+        return Ok(caller.is_usher());
+    }
     let user = user::Entity::find_by_id(caller.subject).one(identity.database.read()).await?;
-    let is_owner = user.is_some_and(|user| {
-        caller.is_person() && user.is_platform_owner && user.status == user::Status::Active
-    });
-    if is_owner || caller.is_usher() { Ok(()) } else { Err(Error::ScopeMissing("platform owner")) }
+    let Some(user) = user.filter(|user| user.status == user::Status::Active) else {
+        return Ok(false);
+    };
+    if user.is_platform_owner {
+        return Ok(true);
+    }
+    let may = identity.peers.allow(caller, Uuid::nil(), permission.as_str()).await;
+    may.map_err(|status| Error::Peer(Box::new(status)))
 }

@@ -127,7 +127,7 @@ impl PermissionService for FakeOrganisations {
         let allowed = match request.get_ref().permission.as_str() {
             "users.manage" => self.state().managers.contains(&subject),
             "users.support" => self.state().helpdesk.contains(&subject),
-            "operations.manage" => false,
+            "operations.manage" | "owners.manage" | "sso.manage" => false,
             other => panic!("no use case needs {other}"),
         };
         Ok(Response::new(CheckPermissionResponse { allowed }))

@@ -33,7 +33,7 @@ struct Own {
 
 impl Own {
     fn role_origins(&self) -> RoleOrigins {
-        RoleOrigins::of(self.membership.as_slice())
+        RoleOrigins::of(self.membership.as_slice(), &self.tabs)
     }
 }
 

@@ -191,7 +191,7 @@ impl OneUser {
         self.may_change()
             && self.is_active()
             && self.user.provisioned_by_id.is_empty()
-            && request_context::user().is_some_and(|user| user.is_platform_owner)
+            && self.tabs.is_platform_owner
     }
 
     /// Returns true if the signed-in person may ask to remove all factors, or agree as the second one.

@@ -138,7 +138,7 @@ impl Access {
             MemberApplication { id: id.clone(), roles, role_display_names, ..Default::default() };
         let mut member = Membership { applications: vec![application], ..self.member.clone() };
         member.role_origins.retain(|it| it.application_id == *id);
-        RoleOrigins::of(&[member])
+        RoleOrigins::of(&[member], &self.place.tabs)
     }
 
     fn is_default(&self, role: &Role) -> bool {

@@ -7,7 +7,7 @@ use crate::{
     organisation::members::{access_in_words, sign_in, state_in_words},
     rights::role_list,
     role_origins::RoleOrigins,
-    tabs::name_or_address,
+    tabs::{Tabs, name_or_address},
 };
 
 pub(super) struct Row {
@@ -51,8 +51,8 @@ impl Row {
         self.item.closing_membership.as_ref().map(applications_of).unwrap_or_default()
     }
 
-    pub fn origins(&self) -> RoleOrigins {
-        RoleOrigins::of(std::slice::from_ref(&self.member))
+    pub fn origins(&self, tabs: &Tabs) -> RoleOrigins {
+        RoleOrigins::of(std::slice::from_ref(&self.member), tabs)
     }
 
     /// Empty for a service account, and for an item that has only the recorded rights.
