@@ -54,6 +54,7 @@ permissions! {
     OperationsManage = 26, "operations.manage", "Manage dead letters, outboxes, delivery retries and the suppression list. Applies only at the platform.";
     UsersSupport = 28, "users.support", "See all accounts with their sign-ins and emails, resend invitations, send password resets and lift lockouts. Applies only at the platform.";
     UsersManage = 27, "users.manage", "See, change, suspend and erase all accounts, and reset their MFA. Applies only at the platform.";
+    SsoManage = 29, "sso.manage", "Manage a root's own directories, with their SCIM tokens and group mappings. Its holder can become any member, so only those who can grant the role owner can grant it.";
     OwnersManage = 9, "owners.manage", "Grant and remove the role owner.";
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use kernel::fold;
 
 /// The key of each built-in role, with its names. They include those that exports write.
-const ROLE_NAMES: [(&str, &[&str]); 7] = [
+const ROLE_NAMES: [(&str, &[&str]); 8] = [
     ("owner", &["Owner", "Inhaber"]),
     ("admin", &["Administrator"]),
     ("approver", &["Approver", "Genehmiger"]),
@@ -15,10 +15,11 @@ const ROLE_NAMES: [(&str, &[&str]); 7] = [
     ("support", &["Support"]),
     ("helpdesk", &["Help desk", "Helpdesk"]),
     ("auditor", &["Auditor"]),
+    ("sso-admin", &["SSO administrator", "SSO-Administrator"]),
 ];
 
 /// The names in the built-in languages that have no console, and so no files. People read them in emails.
-const OTHER_NAMES: [(&str, &[&str]); 7] = [
+const OTHER_NAMES: [(&str, &[&str]); 8] = [
     ("owner", &["Propietario", "Propriétaire"]),
     ("admin", &["Administrador", "Administrateur"]),
     ("approver", &["Aprobador", "Approbateur"]),
@@ -26,6 +27,7 @@ const OTHER_NAMES: [(&str, &[&str]); 7] = [
     ("support", &["Soporte"]),
     ("helpdesk", &["Servicio de ayuda", "Assistance"]),
     ("auditor", &["Auditeur"]),
+    ("sso-admin", &["Administrador de SSO", "Administrateur SSO"]),
 ];
 
 /// Returns the names of a built-in role. Its display name is its key. Other roles have none.

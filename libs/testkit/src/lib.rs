@@ -7,6 +7,7 @@ pub mod certificates;
 pub mod columns;
 mod costs;
 mod dead_letters;
+pub mod dns;
 pub mod docs;
 pub mod http;
 mod http_sink;

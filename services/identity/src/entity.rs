@@ -5,8 +5,11 @@ pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;
 pub(crate) mod directory_conflict;
-pub(crate) mod directory_domain;
-pub(crate) mod domain_claim;
+mod domains {
+    pub(crate) mod directory_domain;
+    pub(crate) mod domain_claim;
+    pub(crate) mod domain_proof;
+}
 pub(crate) mod factor;
 pub(crate) mod former_address;
 pub(crate) mod former_user;
@@ -30,4 +33,7 @@ pub(crate) mod unlink_notice;
 pub(crate) mod used_application;
 pub(crate) mod user;
 
-pub(crate) use self::user::directory_binding;
+pub(crate) use self::{
+    domains::{directory_domain, domain_claim, domain_proof},
+    user::directory_binding,
+};

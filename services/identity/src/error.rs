@@ -161,8 +161,12 @@ pub(crate) enum Error {
     DirectoryExists(Option<Uuid>),
     #[error("another directory has this domain; remove it there first")]
     DirectoryDomainTaken(String, Option<Uuid>),
-    #[error("the platform has 10,000 directories; delete one first")]
+    #[error("the platform has 10,000 directories, or the root has five; delete one first")]
     TooManyDirectories,
+    #[error("the platform has switched the directory off")]
+    DirectoryOff,
+    #[error("{domain} is not proved: {why}. Its TXT record {record_name} must have {record_value}")]
+    DomainNotProved { domain: String, record_name: String, record_value: String, why: &'static str },
     #[error("there is no such social provider")]
     SocialProviderNotFound,
     #[error("another social provider has this issuer; change that one")]

@@ -80,6 +80,7 @@ service::rpcs! {
         list_directories => directories::list::list;
         update_directory => directories::update::update;
         activate_directory => directories::activate::activate;
+        verify_directory_domain => work_domains::verify::verify;
         list_directory_conflicts => directory_conflicts::list::list;
         resolve_directory_conflict => directory_conflicts::resolve::resolve;
         list_work_domains => work_domains::list::list;

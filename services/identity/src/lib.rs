@@ -36,6 +36,10 @@ mod foundation {
     pub(crate) mod directory_changes;
     // Emailed links and one-time codes.
     pub(crate) mod links;
+    // Who manages a directory.
+    pub(crate) mod directory_managers;
+    // How an account stands to the root of a directory.
+    pub(crate) mod standings;
     // Account matching: what binds an account to a person of a directory.
     pub(crate) mod bindings;
     // Refused secrets, sign-outs and reset requests, for a SIEM.
@@ -90,6 +94,10 @@ mod clients {
 mod sso_and_scim {
     // The users and groups that directories send with SCIM.
     pub(crate) mod scim_provisioning;
+    // The DNS records with which a root proves its domains.
+    pub(crate) mod domain_proofs;
+    // What follows an SSO sign-in: a waiting SCIM user, and joining an organisation.
+    pub(crate) mod arrival;
     // SSO and the LDAP search.
     pub(crate) mod directories;
     // Google, Microsoft and other providers of people's own accounts.
@@ -130,6 +138,8 @@ mod timers;
 #[cfg(test)]
 mod testing;
 
+use std::sync::Arc;
+
 pub use accounts::{owner::create::Owner, password_resets::recover::recover};
 pub use authentication::{
     factors::{
@@ -145,17 +155,14 @@ pub use data_care::{
     sealed_sample::{opens_sample, sealed_sample},
     user_transfer::{exporter::Exporter, importer::Importer},
 };
+use db::migration::Migration;
+use futures::future::BoxFuture;
 pub use migration::TABLES;
+use service::{Gauge, HttpClient, Infra, Module};
 pub use sso_and_scim::{
     directories::check_all::check_all_directories,
     social_providers::check_all::check_all_social_providers,
 };
-
-use std::sync::Arc;
-
-use db::migration::Migration;
-use futures::future::BoxFuture;
-use service::{Gauge, HttpClient, Infra, Module};
 
 use crate::state::{Identity, NAME};
 

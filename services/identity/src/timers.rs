@@ -19,7 +19,7 @@ use crate::{
     consumers::lost_access,
     entity::{self, client_session, device_login, session, ticket},
     error::Error,
-    sso_and_scim::{directories, scim_provisioning, social_providers},
+    sso_and_scim::{directories, domain_proofs, scim_provisioning, social_providers},
 };
 
 pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
@@ -35,6 +35,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         service_accounts::issuers::timer(identity.clone()),
         directories::index::timer(identity.database.clone()),
         directories::saml_provider::rollover::timer(identity.clone()),
+        domain_proofs::daily_check::timer(identity.clone()),
         directories::removed_domains::timer(identity.clone()),
         social_providers::unlink_notices::timer(identity.clone()),
         sign_in_history::flush::timer(identity.clone()).tolerating_skew(),

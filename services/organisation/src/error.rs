@@ -80,6 +80,16 @@ pub(crate) enum Error {
     DepthExceeded { max_depth: i32 },
     #[error("an organisation cannot be moved below itself or to the parent that it already has")]
     MovePointless,
+    #[error(
+        "a root that has a directory, or may connect one, cannot be moved; delete that, and turn allows_own_sso off"
+    )]
+    RootHasSso,
+    #[error("a process of the previous release still runs; finish the upgrade first")]
+    UpgradeInProgress,
+    #[error(
+        "a customer's own SSO manages this account, so it gets no role at the platform; use another address"
+    )]
+    AccountManagedByRoot,
     #[error("the organisation uses a role that the new root does not have; replace the role first")]
     RoleLeftBehind { role: String },
     #[error("another organisation of the same root has this external identifier")]

@@ -23,7 +23,7 @@ use crate::{
     invitations::{self, invitation_imports, join_links},
     members::{memberships, permissions, roles},
     outbound::{feed, webhooks},
-    person_views::{account_administrators, administrators, member_list, own_data},
+    person_views::{account_administrators, administrators, member_list, own_data, standings},
     rate_limits::AUDITED_REFUSALS,
     requests_and_reviews::{access_requests, access_reviews},
     tree::{onboarding, organisations, suspension},
@@ -162,6 +162,9 @@ service::rpcs! {
         list_join_links => join_links::list::list, JoinLinksRead;
         revoke_join_link => join_links::revoke::revoke, JoinLinksRevoke;
         use_join_link => join_links::use_link::use_link, JoinLinksUse;
+        get_directory_joining => join_links::of_directory::get, JoinLinksRead;
+        set_directory_joining => join_links::of_directory::set, JoinLinksCreate;
+        offer_directory_joining => join_links::of_directory::offer, JoinLinksUse;
         #[public] inspect_join_link => join_links::inspect::inspect;
         #[public] reserve_join_link_use => join_links::reserve_use::reserve_use;
     }
@@ -186,6 +189,9 @@ service::rpcs! {
         find_administrators => administrators::find, MembersCountManagers;
         count_account_managers => memberships::count_managers::count_managers, MembersCountManagers;
         find_account_administrators => account_administrators::find, MembersCountManagers;
+        get_account_standings => standings::get, MembersCountManagers;
+        leave_root => memberships::remove::leave_root, MembersRemove;
+        count_members_at_domains => standings::count_at_domains, MembersList;
         get_sign_in_policy => memberships::get_sign_in_policy::get_sign_in_policy, MembersSignInPolicy;
         restore_membership => memberships::restore::restore, MembersRestore;
         list_removed_memberships => memberships::list_removed::list_removed, MembersList, [Applications, Provisioning];

@@ -78,6 +78,8 @@ mod shared_rules {
 
 // The groups that directories send with SCIM, and the roles that they give.
 mod directory_groups {
+    // Who manages the groups and mappings of a directory.
+    pub(crate) mod managers;
     // The groups that directories send with SCIM, and the reconciler of their members' roles.
     pub(crate) mod groups;
     // Which roles a group gives.
@@ -120,6 +122,8 @@ mod person_views {
     pub(crate) mod account_administrators;
     // Who of some people administers anything.
     pub(crate) mod administrators;
+    // How accounts stand to a root that has its own directory.
+    pub(crate) mod standings;
 }
 
 // The organisations themselves.
@@ -167,26 +171,25 @@ use std::sync::{
     atomic::{AtomicBool, Ordering},
 };
 
-use db::{Database, migration::Migration};
-use futures::future::BoxFuture;
-use kernel::Clock;
-use service::{Check, Infra, Module};
-
-use crate::{
-    entity::membership,
-    state::{NAME, Organisations},
-};
-
 pub use data_care::{
     after_restore::AfterRestore,
     replay,
     user_transfer::{exporter::Exporter, importer::Importer},
 };
+use db::{Database, migration::Migration};
 pub use foundation::audit;
+use futures::future::BoxFuture;
+use kernel::Clock;
 pub use migration::TABLES;
 pub use outbound::webhooks::health::{FailingWebhook, failing_webhooks};
+use service::{Check, Infra, Module};
 pub use tree::organisations::logo_file::{
     MAX_FILE_BYTES as MAX_LOGO_FILE_BYTES, parse as parse_logo,
+};
+
+use crate::{
+    entity::membership,
+    state::{NAME, Organisations},
 };
 
 /// Creates the tables, or brings them to the newest format.

@@ -15,7 +15,7 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("", &["domain", "error", "entity", "migration", "state"]),
         ("foundation", &[
             "keys", "device", "rate_limits", "permissions", "appearance", "idempotency", "events", "email_addresses",
-            "directory_changes", "links", "bindings", "security_log",
+            "directory_changes", "links", "directory_managers", "standings", "bindings", "security_log",
         ]),
         ("authentication", &[
             "sessions", "sign_in_history", "passwords", "authenticators", "sign_in", "factors", "device_logins",
@@ -23,8 +23,8 @@ const AREAS: [(&str, &[Area]); 4] = [
         ("accounts", &["users", "email_changes", "password_resets", "verifications", "owner"]),
         ("clients", &["service_accounts", "api_credentials", "openid", "sign_up"]),
         ("sso_and_scim", &[
-            "scim_provisioning", "directories", "social_providers", "linked_identities", "directory_conflicts",
-            "work_domains",
+            "scim_provisioning", "domain_proofs", "arrival", "directories", "social_providers", "linked_identities",
+            "directory_conflicts", "work_domains",
         ]),
         ("data_care", &["resource_keys", "copies", "purge", "replay", "user_transfer", "sealed_sample", "after_restore"]),
         ("", &["consumers", "timers", "grpc"]),
@@ -39,12 +39,12 @@ const AREAS: [(&str, &[Area]); 4] = [
             "attribute_upgrade_gate", "approvals", "consequences", "people", "offers", "exclusive_accounts",
             "self_grant", "credential_approval", "access",
         ]),
-        ("directory_groups", &["groups", "group_mappings"]),
+        ("directory_groups", &["managers", "groups", "group_mappings"]),
         ("members", &["permissions", "roles", "memberships"]),
         ("requests_and_reviews", &["access_requests", "access_reviews"]),
         ("invitations", &["", "invitation_imports", "join_links"]),
         ("applications", &["", "application_access"]),
-        ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators", "administrators"]),
+        ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators", "administrators", "standings"]),
         ("tree", &["organisations", "suspension", "onboarding"]),
         ("data_care", &[
             "reindex", "retention", "copies", "root_deletions", "replay", "user_transfer", "after_restore",

@@ -42,6 +42,7 @@ pub fn of_message(message: &MessageDescriptor) -> &str {
         "DeleteGroupMappingResponse" => "GroupMappingDeletion",
         "FindGroupsResponse" => "Groups",
         "GetDirectoryNoticesResponse" => "DirectoryNotices",
+        "CountMembersAtDomainsResponse" => "MembersAtDomains",
         "GetScimStatusResponse" => "ScimStatus",
         "RotateScimTokenResponse" => "NewScimToken",
         "DisposeUnusedUsersResponse" => "Disposal",
@@ -238,7 +239,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("ListRemovedMembershipsResponse", "obstacles")
         | ("Membership", "suspended_at")
         | ("Organisation", "may_suspend")
-        | ("Organisation", "may_reserve_roles")
+        | ("Organisation", "may_reserve_roles" | "may_manage_sso")
         | ("Role", "is_reserved" | "is_administrative")
         | ("User", "sign_up")
         | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")

@@ -26,6 +26,9 @@ pub enum Feature {
     WaitingUsers,
     /// A SAML directory. 0.6.0 would send its people to OpenID Connect, and find no provider there.
     Saml,
+    /// A root's own directory, a directory that is switched off, and joining by a directory. 0.6.0 would give the first
+    /// the reach of the platform's, sign in at the second, and show the third as a join link.
+    CustomerSso,
 }
 
 impl Feature {
@@ -34,7 +37,9 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::OpaqueCursors | Self::WaitingUsers | Self::Saml => Version(0, 7),
+            Self::OpaqueCursors | Self::WaitingUsers | Self::Saml | Self::CustomerSso => {
+                Version(0, 7)
+            }
         }
     }
 }

@@ -30,6 +30,7 @@ role-name-admin = Administrator
 role-name-approver = Genehmiger
 role-name-user = Mitglied
 role-name-support = Support
+role-name-sso-admin = SSO-Administrator
 role-name-helpdesk = Helpdesk
 role-name-auditor = Auditor
 application-role-name-user = Benutzer

@@ -36,6 +36,7 @@ role-name-admin = Administrator
 role-name-approver = Approver
 role-name-user = Member
 role-name-support = Support
+role-name-sso-admin = SSO administrator
 role-name-helpdesk = Help desk
 role-name-auditor = Auditor
 # The default role of an application. It makes nobody a member.

@@ -30,6 +30,7 @@ role-name-admin = Administrador
 role-name-approver = Aprobador
 role-name-user = Miembro
 role-name-support = Soporte
+role-name-sso-admin = Administrador de SSO
 role-name-helpdesk = Servicio de ayuda
 role-name-auditor = Auditor
 application-role-name-user = Usuario

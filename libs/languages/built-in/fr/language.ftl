@@ -34,6 +34,7 @@ role-name-admin = Administrateur
 role-name-approver = Approbateur
 role-name-user = Membre
 role-name-support = Support
+role-name-sso-admin = Administrateur SSO
 role-name-helpdesk = Assistance
 role-name-auditor = Auditeur
 application-role-name-user = Utilisateur

@@ -353,10 +353,13 @@ settings! {
         "Rate limit: emails that users cause to one address in a day, by invitations, additions and resends";
     callback_private_networks: bool = |it| it.parse(bool::from_str);
         plain("true or false", "false", &[Identity, Organisation]),
-        "Allows webhooks and back-channel logout to private and local addresses, which the SSRF guard otherwise refuses. In development, this machine is always allowed if public_url names it";
+        "Allows webhooks, back-channel logout and customers' own identity providers at private and local addresses, which the SSRF guard otherwise refuses. In development, this machine is always allowed if public_url names it";
     callback_proxy_url: Option<Proxy> = |it| it.optional(Proxy::for_callbacks);
         secret("http://HOST:PORT or http://USER:PASSWORD@HOST:PORT", "", &[Identity, Organisation]),
-        "Outbound proxy for webhooks and back-channel logout, except to the hosts in NO_PROXY. The SSRF guard still applies, so the proxy must allow CONNECT to IP addresses";
+        "Outbound proxy for webhooks, back-channel logout and customers' own identity providers, except to the hosts in NO_PROXY. The SSRF guard still applies, so the proxy must allow CONNECT to IP addresses";
+    dns_server: Option<SocketAddr> = |it| it.optional(SocketAddr::from_str);
+        plain("ADDRESS:PORT", "", &[Identity]),
+        "Name server for the TXT records with which customers prove their domains. Without it, Usher asks those of this machine";
     use_https_proxy: Option<Proxy> = |it| it.parse(Proxy::of_environment);
         plain("true or false; true needs an http:// or https:// URL in HTTPS_PROXY", "false", ALL),
         "Applies the variables HTTPS_PROXY and NO_PROXY to HTTPS calls to identity providers, SMS and email providers, and Keycloak";

@@ -46,6 +46,7 @@ use crate::{
     last_owner, own_invitations,
     person_name::TypedName,
     rights::role_list,
+    sign_in::takes_everybody,
 };
 
 pub(crate) fn routes() -> Router<Gateway> {
@@ -73,6 +74,8 @@ struct Account {
     name: TypedName,
     /// The name of the directory for the account's address. Empty if its domain has no directory.
     directory: String,
+    /// True if that directory replaces the social providers.
+    needs_directory: bool,
     /// The social providers that the person can still connect.
     providers: Vec<SocialProviderChoice>,
     /// The typed new addresses.
@@ -151,6 +154,7 @@ impl Account {
             mails::suppression(gateway, person, &user.email),
             last_owner::find_organisation(gateway, person, &own.memberships),
         );
+        let needs_directory = takes_everybody(&directory) || !user.directory_id.is_empty();
         let mut providers = directory.social_providers;
         providers.retain(|provider| {
             let mut linked = factors.iter().flat_map(|it| &it.linked_identities);
@@ -160,6 +164,7 @@ impl Account {
             name: TypedName::of(&user),
             phone: user.phone.clone(),
             directory: directory.display_name,
+            needs_directory,
             providers,
             user,
             changes,

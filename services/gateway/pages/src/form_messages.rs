@@ -9,9 +9,9 @@ mod review;
 mod root;
 
 use api::Reason::*;
+use gateway_web::form_rejection::{Cause::*, Row};
 
 pub(crate) use self::{account::*, api_credential::*, invitation::*, review::*, root::*};
-use gateway_web::form_rejection::{Cause::*, Row};
 
 /// Creating an organisation.
 pub(crate) const NEW_ORGANISATION: &[Row] = &[
@@ -69,6 +69,7 @@ pub(crate) const MOVE: &[Row] = &[
     (Reason(RoleLeftBehind), "query", "move-role"),
     (Reason(LastOwner), "query", "move-no-owner"),
     (Reason(MovePointless), "query", "move-pointless"),
+    (Reason(RootHasSso), "query", "move-has-sso"),
     (Reason(OrganisationArchived), "query", "move-archived"),
     (Reason(OrganisationSuspended), "query", "problem-organisation-suspended"),
     (Reason(ResourceProtected), "query", "settings-protected"),

@@ -1,14 +1,15 @@
 //! The pages of the platform itself, for its owner and its staff.
 //!
 //! Its members, invitations, requests and audit log are shown by the pages of an organisation, because the
-//! platform is the one with the nil UUID.
+//! platform is the one with the nil UUID. A root manages its own directories on the same pages as the platform.
 
 mod conflict;
 mod conflicts;
 pub(crate) mod deliveries;
 mod delivery;
 mod directories;
-mod directory;
+pub(crate) mod directory;
+mod joining;
 mod mapping;
 mod organisation_field;
 mod programs;
@@ -69,6 +70,7 @@ pub(crate) fn routes() -> Router<Gateway> {
             "/platform/directories/{id}/conflicts/{conflict_id}",
             get_post(conflict::show, conflict::resolve),
         )
+        .route("/platform/directories/{id}/joining", get_post(joining::show, joining::change))
         .route("/platform/directories/{id}/vouching", get_post(vouching::show, vouching::vouch))
         .route(
             "/platform/directories/{id}/provisioning",

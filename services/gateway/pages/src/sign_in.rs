@@ -2,7 +2,9 @@
 
 use api::{
     Reason,
-    identity::v1::{BeginSocialSignInRequest, begin_directory_sign_in_request::Person},
+    identity::v1::{
+        BeginSocialSignInRequest, FindDirectoryResponse, begin_directory_sign_in_request::Person,
+    },
 };
 use axum::{
     Extension, Router,
@@ -85,7 +87,7 @@ pub(crate) async fn form_for(
     }
     SignInForm {
         has_directories: options.has_directories,
-        hides_providers: !options.display_name.is_empty(),
+        hides_providers: takes_everybody(&options),
         providers: options.social_providers,
         email,
         next: next.to_owned(),
@@ -175,7 +177,7 @@ async fn lead_to_provider(
     // a directory, redirect to the directory instead of the social provider.
     let email = form.text("email").trim();
     if !email.is_empty()
-        && !gateway.find_directory(email).await.display_name.is_empty()
+        && takes_everybody(&gateway.find_directory(email).await)
         && let Some(answer) = choose_way(gateway, visitor, form).await?
     {
         return Ok(answer);
@@ -192,6 +194,11 @@ async fn lead_to_provider(
     form_again(gateway, form, problem, form_messages::TO_SOCIAL_PROVIDER).await
 }
 
+/// Returns true if a directory of the platform has the domain. That of a root leaves outsiders alone.
+pub(crate) fn takes_everybody(found: &FindDirectoryResponse) -> bool {
+    !found.display_name.is_empty() && found.root_id.is_empty()
+}
+
 /// Redirects to the directory of the typed address, or shows the step that asks for the password.
 ///
 /// Returns `None` if no directory takes over and the form had a password field. The caller then checks the password.
@@ -202,7 +209,11 @@ async fn choose_way(
 ) -> Result<Option<Response>, Problem> {
     let email = form.text("email").trim();
     let is_first_step = form.text("step") == "address";
+    // Somebody at a root's domain may have nothing to do with that root, so they choose the way themselves.
+    let found = gateway.find_directory(email).await;
+    let has_choice = !found.root_id.is_empty() && form.text("way") != "directory";
     if form.text("way") != "password"
+        && !has_choice
         && (is_first_step || !email.is_empty() || form.text("way") == "directory")
     {
         let person = Person::Email(email.to_owned());
@@ -232,7 +243,9 @@ async fn choose_way(
         return Ok(None);
     }
     apply_application_branding(gateway, form.text("next")).await;
-    let second_step = SignInForm { wants_password: true, ..read_form(gateway, form).await };
+    let directory = if has_choice { found.display_name } else { String::new() };
+    let second_step =
+        SignInForm { wants_password: true, directory, ..read_form(gateway, form).await };
     Ok(Some(second_step.show(StatusCode::OK)))
 }
 
@@ -317,6 +330,7 @@ async fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
         has_directories: !typed.text("step").is_empty(),
         hides_providers: may_have_providers && providers.is_empty(),
         providers,
+        directory: String::new(),
         wants_password: typed.text("step") == "password",
         errors: FormErrors::default(),
     }

@@ -61,6 +61,7 @@ static TABS: [Tab; 9] = [
             OrganisationsMove,
             RolesManage,
             TemplatesRead,
+            SsoManage,
         ],
     },
     Tab { name: "history", icon: "log", path: "/history", permissions: &[AuditRead] },

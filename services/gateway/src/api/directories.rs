@@ -1,4 +1,4 @@
-//! Directories: SSO identity providers and LDAP servers. Only the platform owner manages them.
+//! Directories: SSO identity providers and LDAP servers. The platform's owners manage them, and a root its own.
 
 use api::{Reason::*, identity::v1::*};
 use serde_json::json;
@@ -26,6 +26,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "createDirectoryDraft",
                 "Create a draft of a directory, which affects nobody yet",
             )
+            .body(Field::some::<Directory>(&["root_id"]))
             .body(Field::all::<CreateDirectoryDraftRequest>(&["directory"]))
             .forward::<CreateDirectoryDraftRequest>(),
         Operation::get("/api/directories/{id}", 200)
@@ -38,21 +39,31 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("updateDirectory", "Change a directory (SSO or LDAP)")
             .conditional()
             .body(changeable())
+            .body(Field::some::<Directory>(&["is_off"]))
             .body([Field::etag()])
             .body_example(json!({"trusts_mfa": true}))
             .answers::<Directory>()
             .with_etag()
             .refuses(&[ScopeMissing, DirectoryNotFound, DirectoryDomainTaken, DirectoryExists])
+            .refuses(&[DomainNotProved, DirectoryOff])
             .handle(|mut call: Call| {
                 // The service refuses the mask if it names the issuer of an active directory.
                 call.renames.push(("update_mask".to_owned(), "issuer".to_owned()));
                 call.forward::<UpdateDirectoryRequest>()
             }),
-        Operation::post("/api/directories/{id}/activate", 200)
-            .named("activateDirectory", "Activate a draft of a directory after a trial sign-in")
+        Operation::post("/api/directories/{id}/domains/{domain}/verify", 200)
+            .named("verifyDirectoryDomain", "Prove a domain of a root's own directory")
+            .query(Field::some::<VerifyDirectoryDomainRequest>(&["confirm"]))
             .answers::<Directory>()
             .with_etag()
-            .refuses(&[DirectoryNotFound, TrialRequired, DirectoryDomainTaken])
+            .refuses(&[ScopeMissing, DirectoryNotFound, DomainNotProved, DirectoryDomainTaken])
+            .forward::<VerifyDirectoryDomainRequest>(),
+        Operation::post("/api/directories/{id}/activate", 200)
+            .named("activateDirectory", "Activate a draft of a directory after a trial sign-in")
+            .query(Field::some::<ActivateDirectoryRequest>(&["replaced_directory_id"]))
+            .answers::<Directory>()
+            .with_etag()
+            .refuses(&[DirectoryNotFound, TrialRequired, DomainNotProved, DirectoryDomainTaken])
             .forward::<ActivateDirectoryRequest>(),
         Operation::get("/api/directories/{id}/conflicts", 200)
             .named("listDirectoryConflicts", "List the open account conflicts of a directory")
@@ -71,7 +82,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[ConflictNotFound, ConflictNotResolved])
             .forward::<ResolveDirectoryConflictRequest>(),
         Operation::get("/api/directories/{id}/vouchable-accounts", 200)
-            .named("listVouchableAccounts", "List the accounts for which the owner can vouch")
+            .named("listVouchableAccounts", "List the accounts for which a manager can vouch")
             .query(Field::all::<ListVouchableAccountsRequest>(&["directory_id"]))
             .answers::<ListVouchableAccountsResponse>()
             .refuses(&[DirectoryNotFound])

@@ -5,6 +5,7 @@ use api::{Reason::*, organisation::v1::*};
 use super::{
     call::{Call, Reply},
     openapi::{Endpoint, Field, Operation},
+    provisioning::of_directory,
 };
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -39,6 +40,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<JoinLink>()
             .refuses(&[PermissionMissing, JoinLinkNotFound])
             .handle(revoke),
+        Operation::get("/api/directories/{id}/joining", 200)
+            .named("getDirectoryJoining", "Read what the people of a directory join as")
+            .answers::<DirectoryJoining>()
+            .refuses(&[ScopeMissing])
+            .handle(|call: Call| of_directory(call).forward::<GetDirectoryJoiningRequest>()),
+        Operation::put("/api/directories/{id}/joining", 200)
+            .named("setDirectoryJoining", "Set what the people of a directory join as")
+            .body(Field::all::<DirectoryJoining>(&["organisation_display_name", "obstacle"]))
+            .answers::<DirectoryJoining>()
+            .refuses(&[ScopeMissing, OrganisationNotFound, JoinLinkRoleAdministrative])
+            .handle(|call: Call| of_directory(call).forward::<SetDirectoryJoiningRequest>()),
     ]
 }
 

@@ -159,6 +159,15 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             ]))
             .answers::<ListMembershipsResponse>()
             .handle(list_own),
+        Operation::get("/api/organisations/{id}/members-at-domains", 200)
+            .named(
+                "countMembersAtDomains",
+                "Count the members whom a root's directory would affect",
+            )
+            .query(Field::some::<CountMembersAtDomainsRequest>(&["domains"]))
+            .answers::<CountMembersAtDomainsResponse>()
+            .refuses(&[PermissionMissing, OrganisationNotFound])
+            .forward::<CountMembersAtDomainsRequest>(),
     ]
 }
 

@@ -48,6 +48,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "help_text",
                 "sign_in_policy",
                 "delegates_external_ids",
+                "allows_own_sso",
                 "reserved_roles",
             ]))
             .body([
@@ -89,6 +90,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<PreviewOrganisationMoveResponse>()
             .refuses(&[PermissionMissing, ResourceProtected, RolesReserved, OrganisationNotFound])
             .refuses(&[MovePointless, DepthExceeded, RoleLeftBehind, LastOwner, ExternalIdExists])
+            .refuses(&[RootHasSso])
             .refuses(&[OrganisationArchived, OrganisationSuspended])
             .forward::<PreviewOrganisationMoveRequest>(),
         // The `etag` comes from the preview, so that nobody moves an organisation without having seen the effects.
@@ -101,6 +103,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[PermissionMissing, ResourceProtected, RolesReserved, OrganisationNotFound])
             .refuses(&[EtagMismatch, MovePointless, DepthExceeded, RoleLeftBehind, LastOwner])
+            .refuses(&[RootHasSso])
             .refuses(&[ExternalIdExists, OrganisationArchived, OrganisationSuspended])
             .refuses(&[SecondFactorRequired])
             .forward::<MoveOrganisationRequest>(),

@@ -1,4 +1,4 @@
-//! The SCIM provisioning of directories: tokens, groups and group mappings. Only the platform owner manages them.
+//! The SCIM provisioning of directories: tokens, groups and group mappings. Only a directory's managers have them.
 //!
 //! Groups are changed only with SCIM, at `/scim/v2`.
 

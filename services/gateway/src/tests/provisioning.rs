@@ -159,7 +159,7 @@ async fn the_start_page_warns_only_staff_and_works_without_notices() {
     let page = open(&double, "/").await;
     page.says("Mass removal at Entra");
     page.says("/organisations/o2/members\">Appoint an owner");
-    page.does_not_say("/provisioning");
+    page.says("/provisioning#undo");
     double.refuse("get_directory_notices", Status::unavailable(""));
     open(&double, "/").await.does_not_say("Mass removal");
 

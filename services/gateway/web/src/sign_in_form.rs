@@ -33,6 +33,8 @@ pub struct SignInForm {
     pub providers: Vec<SocialProviderChoice>,
     /// True if another address may get providers, although this one gets none.
     pub hides_providers: bool,
+    /// The name of the directory that a root has at the address's domain. The page offers it beside the password.
+    pub directory: String,
     /// True if the person has gone on to their password.
     pub wants_password: bool,
     pub errors: FormErrors,

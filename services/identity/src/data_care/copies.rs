@@ -82,6 +82,7 @@ pub(crate) async fn export_directories(
             domains.iter().filter(|it| it.directory_id == row.id).map(|it| it.domain.clone()),
         ),
         display_name: row.display_name,
+        root_id: api::optional_id(row.root_id),
     };
     Ok(ExportDirectoriesResponse { directories: rows.into_iter().map(convert).collect() })
 }
@@ -169,6 +170,7 @@ mod tests {
             version: 1,
             domains: directory.domains,
             display_name: directory.display_name,
+            root_id: String::new(),
         };
         assert_eq!(exported.into_inner().directories, [expected]);
         for mut other in ["gateway", "mailer", "notification"].map(client_of) {

@@ -1,7 +1,7 @@
 //! Deletes the data of a deleted root. The organisation service repeats each call until it succeeds.
 
 use api::{
-    identity::v1::DeleteServiceAccountRequest,
+    identity::v1::{DeleteDirectoryRequest, DeleteServiceAccountRequest},
     operations::v1::{
         PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
         PurgeOrganisationsResponse,
@@ -18,6 +18,7 @@ use crate::{
     entity::{client_session, directory, service_account, sign_in, ticket, used_application, user},
     error::Error,
     foundation::{directory_changes, permissions::require_organisation_service},
+    sso_and_scim::directories,
 };
 
 /// The most service accounts, directories or users that one call changes.
@@ -42,6 +43,7 @@ pub(crate) async fn purge_organisations(
     let used = used_application::Column::Id.is_in(applications.clone());
     let client_sessions = client_session::Entity::find;
     let has_more = delete_service_accounts(identity, &organisations).await?
+        || delete_directories(identity, &organisations).await?
         || end_directory_searches(identity, &organisations).await?
         || db::prune_batch(database, ticket::Entity::find().filter(tickets)).await?
         || db::prune_batch(database, client_sessions().filter(for_organisation)).await?
@@ -105,6 +107,20 @@ async fn delete_service_accounts(
         service_accounts::delete::delete(identity, &usher, request).await?;
     }
     Ok(!accounts.is_empty())
+}
+
+/// Deletes the directories that a root manages itself, which releases their domains. Returns true if there were any.
+async fn delete_directories(identity: &Identity, organisations: &[Uuid]) -> Result<bool, Error> {
+    let own = directory::of_roots()
+        .filter(directory::Column::RootId.is_in(organisations.to_vec()))
+        .filter(directory::Column::IsDeleted.eq(false));
+    let ids: Vec<Uuid> = own.into_tuple().all(identity.database.read()).await?;
+    let usher = Caller::usher(identity.clock.now());
+    for id in &ids {
+        let request = DeleteDirectoryRequest { id: id.to_string() };
+        directories::delete::delete(identity, &usher, request).await?;
+    }
+    Ok(!ids.is_empty())
 }
 
 /// Removes the organisations from directories that they may search. Returns true if there were any.

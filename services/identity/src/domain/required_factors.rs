@@ -25,6 +25,7 @@ pub(crate) enum Step {
     Phone,
     ConfirmPhone,
     SetUp,
+    Consent,
     Done,
 }
 
@@ -45,6 +46,8 @@ pub(crate) struct StepFacts {
     pub uses_sms: bool,
     /// True if SSO has met an account in use, and the person has not yet proved that it is theirs.
     pub lacks_holder_proof: bool,
+    /// True if a root's own directory would bind the account, and its holder has not agreed yet.
+    pub lacks_consent: bool,
     /// True if a code must prove the mailbox first: the address is unverified, or a social sign-in is not recent enough.
     pub needs_mailbox: bool,
     pub has_password: bool,
@@ -73,6 +76,8 @@ pub(crate) fn next_step(facts: &StepFacts) -> Step {
     existing_factor(facts)
         .or_else(|| phone(facts))
         .or_else(|| needs_set_up(facts).then_some(Step::SetUp))
+        // Last, because its page names the person's other organisations.
+        .or_else(|| facts.lacks_consent.then_some(Step::Consent))
         .unwrap_or(Step::Done)
 }
 
@@ -127,8 +132,9 @@ fn phone(facts: &StepFacts) -> Option<Step> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Channel::*, Goal::*, Step::*, StepFacts as F, next_step};
     use kernel::Strength;
+
+    use super::{Channel::*, Goal::*, Step::*, StepFacts as F, next_step};
 
     #[test]
     #[rustfmt::skip]

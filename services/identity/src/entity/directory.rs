@@ -1,7 +1,9 @@
 use api::identity::v1::Directory;
 use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
-use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
+use sea_orm::{
+    Condition, QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType,
+};
 
 use crate::{
     domain::issuer::{IssuerKind, is_okta},
@@ -16,8 +18,16 @@ pub(crate) struct Model {
     pub id: Uuid,
     pub version: i32,
     pub display_name: String,
-    /// It is unique, so a deleted directory, and a SAML draft without metadata, have their own identifier here.
-    pub issuer: String,
+    /// Read it with [`Model::issuer`]. A directory that has no issuer here has its own identifier instead.
+    #[sea_orm(column_name = "issuer")]
+    pub unique_issuer: String,
+    /// The issuer of a root's own directory, which others may have too.
+    pub shared_issuer: String,
+    /// The root that manages the directory itself. `None` for one of the platform.
+    pub root_id: Option<Uuid>,
+    pub is_off: bool,
+    /// The directory that has replaced this deleted one.
+    pub successor_id: Option<Uuid>,
     pub client_id: String,
     /// The encrypted client secret.
     pub client_secret: Vec<u8>,
@@ -83,12 +93,29 @@ impl Model {
         !self.draft_domains.is_empty()
     }
 
+    /// Returns the issuer. It is empty for a draft whose provider is not known yet.
+    pub(crate) fn issuer(&self) -> &str {
+        let is_shared = Uuid::try_parse(&self.unique_issuer) == Ok(self.id);
+        if is_shared { &self.shared_issuer } else { &self.unique_issuer }
+    }
+
+    pub(crate) fn set_issuer(&mut self, issuer: String) {
+        if self.root_id.is_some() || issuer.is_empty() {
+            self.unique_issuer = self.id.to_string();
+            self.shared_issuer = issuer;
+        } else {
+            self.unique_issuer = issuer;
+        }
+    }
+
     /// Returns true if two different stable identifiers in SSO and SCIM mean two people.
     pub(crate) fn requires_equal_ids(&self) -> bool {
         let known_subjects = [Directory::ENTRA_SUBJECT, Directory::OKTA_SUBJECT];
         self.requires_equal_ids.unwrap_or_else(|| match self.is_saml {
             true => known_subjects.contains(&self.saml_subject_attribute.as_str()),
-            false => IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) || is_okta(&self.issuer),
+            false => {
+                IssuerKind::of(self.issuer()) == Ok(IssuerKind::Entra) || is_okta(self.issuer())
+            }
         })
     }
 
@@ -114,6 +141,41 @@ pub(crate) fn by_id(id: Uuid) -> Select<Entity> {
 /// Selects the directories that are no drafts.
 pub(crate) fn active() -> Select<Entity> {
     Entity::find().filter(Column::DraftDomains.eq("")).order_by_asc(Column::Id)
+}
+
+/// Selects the platform's active directories. A root's own are that root's to watch, so they alert no operator.
+pub(crate) fn watched() -> Select<Entity> {
+    active().filter(is_watched())
+}
+
+/// Returns the condition of [`watched`].
+pub(crate) fn is_watched() -> Condition {
+    let is_active = Condition::all().add(Column::DraftDomains.eq(""));
+    is_active.add(Column::RootId.is_null()).add(Column::IsOff.eq(false))
+}
+
+/// Selects the directories and drafts that a root manages itself.
+pub(crate) fn of_root(root: Uuid) -> Select<Entity> {
+    Entity::find().filter(Column::RootId.eq(root)).filter(Column::IsDeleted.eq(false))
+}
+
+/// Selects the identifiers of all directories that a root manages itself.
+pub(crate) fn of_roots() -> Select<Entity> {
+    Entity::find().select_only().column(Column::Id).filter(Column::RootId.is_not_null())
+}
+
+/// Returns the directory that has a domain, and the root that manages it.
+pub(crate) async fn owner_of_domain(
+    connection: &db::Connection,
+    domain: &str,
+) -> Result<Option<(Uuid, Option<Uuid>)>, DbErr> {
+    let owner = with_domain(domain).select_only().columns([Column::Id, Column::RootId]);
+    owner.into_tuple().one(connection).await
+}
+
+/// Returns true if a domain has a directory that staff have not switched off.
+pub(crate) async fn is_on_at(connection: &db::Connection, domain: &str) -> Result<bool, DbErr> {
+    with_domain(domain).filter(Column::IsOff.eq(false)).exists(connection).await
 }
 
 /// Notes that a trial sign-in has passed, unless the draft has changed since it was read.
@@ -146,10 +208,14 @@ pub(crate) async fn of_address(
     connection: &db::Connection,
     email: &EmailAddress,
 ) -> Result<Option<Model>, DbErr> {
-    let owner = directory_domain::Entity::find_by_id(email.domain())
+    with_domain(email.domain()).one(connection).await
+}
+
+fn with_domain(domain: &str) -> Select<Entity> {
+    let owner = directory_domain::Entity::find_by_id(domain)
         .select_only()
         .column(directory_domain::Column::DirectoryId);
-    Entity::find().filter(Column::Id.in_subquery(owner.into_query())).one(connection).await
+    Entity::find().filter(Column::Id.in_subquery(owner.into_query()))
 }
 
 /// Returns a directory, and locks it. Until the end of the transaction, no account is linked to it.

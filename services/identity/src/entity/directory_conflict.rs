@@ -48,6 +48,8 @@ pub(crate) struct Model {
     /// `None` for a conflict, and true for a vouch.
     pub is_same_person: Option<bool>,
     pub attempted_at: DateTimeUtc,
+    /// True for a vouch by the directory's root, and not by staff.
+    pub is_by_customer: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -78,6 +80,7 @@ impl Model {
             own_account_id,
             is_same_person: None,
             attempted_at: clock.now(),
+            is_by_customer: false,
         }
     }
 
@@ -121,7 +124,10 @@ impl Model {
             Kind::Successor | Kind::Unspecified => account.email == self.account_email,
         };
         let last = domain_claim::last_directory(connection, account).await?;
-        Ok(has_cause && self.is_same_person.is_none() && last.is_none_or(|last| last == directory))
+        Ok(has_cause
+            && self.is_same_person.is_none()
+            && last.is_none_or(|last| last == directory)
+            && !domain_claim::is_dropped_by_root(connection, account.domain()).await?)
     }
 
     /// Returns true if the person does not need the account's address.
@@ -177,6 +183,7 @@ pub(crate) async fn store(tx: &Transaction, row: Model) -> Result<(), DbErr> {
         Column::OwnAccountId,
         Column::IsSamePerson,
         Column::AttemptedAt,
+        Column::IsByCustomer,
     ]);
     Entity::insert(row.into_active_model())
         .on_conflict(again)

@@ -1,5 +1,5 @@
 use kernel::Time;
-use sea_orm::entity::prelude::*;
+use sea_orm::{ExprTrait as _, entity::prelude::*};
 
 /// The expiry of a revoked token. Unlike the time of the revocation, it is past on every process's clock.
 pub(crate) const REVOKED: Time = Time::UNIX_EPOCH;
@@ -28,4 +28,13 @@ impl Model {
     pub(crate) fn is_valid(&self, now: Time) -> bool {
         self.expires_at.is_none_or(|end| now < end)
     }
+}
+
+/// Revokes all tokens of a locked directory. Returns false if it had none.
+pub(crate) async fn revoke_all(tx: &db::Transaction, directory: Uuid) -> Result<bool, DbErr> {
+    let update = Entity::update_many()
+        .col_expr(Column::ExpiresAt, Expr::value(REVOKED))
+        .filter(Column::DirectoryId.eq(directory))
+        .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(REVOKED)));
+    Ok(update.exec(&**tx).await?.rows_affected > 0)
 }

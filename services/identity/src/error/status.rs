@@ -80,6 +80,8 @@ impl From<Error> for Status {
             Error::DirectoryExists(..) => DirectoryExists,
             Error::DirectoryDomainTaken(..) => DirectoryDomainTaken,
             Error::TooManyDirectories => TooManyDirectories,
+            Error::DirectoryOff => DirectoryOff,
+            Error::DomainNotProved { .. } => DomainNotProved,
             Error::SocialProviderNotFound => SocialProviderNotFound,
             Error::SocialProviderExists => SocialProviderExists,
             Error::TooManySocialProviders => TooManySocialProviders,
@@ -134,6 +136,10 @@ fn metadata(error: &Error) -> Vec<(&'static str, String)> {
         Error::DirectoryExists(id) => optional("directory_id", id),
         Error::DirectoryDomainTaken(domain, id) => {
             [one("domain", domain), optional("directory_id", id)].concat()
+        }
+        Error::DomainNotProved { domain, record_name, record_value, .. } => {
+            let record = [one("record_name", record_name), one("record_value", record_value)];
+            [one("domain", domain), record.concat()].concat()
         }
         Error::LdapSearchFailed { cause, .. } => one("cause", cause),
         _ => Vec::new(),

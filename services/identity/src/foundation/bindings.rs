@@ -1,7 +1,7 @@
 //! Account matching: a directory reaches an account in use only through a binding.
 //!
 //! A binding is a subject or a SCIM user that is stored on the account. It comes from an equal stable identifier, from
-//! the holder's proof, or from a vouch of the platform owner. An address opens only an unused account, and names decide
+//! the holder's proof, or from a manager's vouch. An address opens only an unused account, and names decide
 //! nothing. `docs/admin/account-matching.md` has the rules for operators.
 
 use std::collections::BTreeSet;
@@ -10,8 +10,8 @@ use api::identity::v1::UserChange;
 use db::{Connection, DbErr, Transaction, by_keys};
 use kernel::{EmailAddress, Time, Uuid};
 use sea_orm::{
-    ActiveModelTrait as _, ConnectionTrait as _, EntityTrait as _, IntoActiveModel as _,
-    QuerySelect as _, QueryTrait as _, Select,
+    ActiveModelTrait as _, ColumnTrait as _, ConnectionTrait as _, EntityTrait as _,
+    IntoActiveModel as _, QuerySelect as _, QueryTrait as _, Select,
     sea_query::{LockType, UnionType},
 };
 
@@ -24,7 +24,7 @@ use crate::{
     Identity,
     domain::identifiers::{self, are_equal, differ, spellings},
     entity::{
-        directory,
+        directory, directory_binding,
         directory_conflict::{self, Claimant, vouches},
         domain_claim, former_address,
         scim_user::{self, Column as Record, hashes},
@@ -161,7 +161,7 @@ pub(crate) async fn find_identified(
                 && account.has_left_as(identifier);
         if is_identified
             && (candidate.is_stand_in()
-                || domain_claim::may_act(connection, directory, account).await?)
+                || domain_claim::may_identify(connection, directory, account).await?)
         {
             found.push(candidate);
         }
@@ -205,6 +205,30 @@ pub(crate) async fn end_earlier_binding(
     let earlier = account.provisioned_by.filter(|earlier| *earlier != directory);
     let Some(earlier) = earlier.filter(|_| !account.is_in_use()) else { return Ok(false) };
     scim_user::delete_all(tx, earlier, &[account.id], identity.clock.now()).await.map(|()| true)
+}
+
+/// Ends all that binds a locked account to a root's own directory. Its holder can then set a password by email.
+///
+/// Event: `identity.user.changed.v1`.
+pub(crate) async fn unbind(
+    identity: &Identity,
+    tx: &Transaction,
+    account: &user::Model,
+    directory: Uuid,
+) -> Result<(), DbErr> {
+    let mut account = account.clone();
+    if account.directory_id == Some(directory) {
+        let is_account = Column::Id.eq(account.id);
+        let unlinked = directory_binding::unlink(tx, is_account, identity.clock.now()).await?.pop();
+        account = unlinked.unwrap_or(account);
+        save(identity, tx, &mut account, &["directory_id"], Some(Actor::Directory(directory)))
+            .await?;
+    }
+    if account.provisioned_by.take_if(|by| *by == directory).is_some() {
+        let by = Some(Actor::Directory(directory));
+        save(identity, tx, &mut account, &["provisioned_by_id"], by).await?;
+    }
+    Ok(())
 }
 
 /// Stores a locked account, and publishes the change of these fields. Event: `identity.user.changed.v1`.

@@ -42,6 +42,7 @@ pub(crate) async fn publish_change(
         actor_id: by.subject.to_string(),
         fields,
         display_name: row.display_name.clone(),
+        root_id: api::optional_id(row.root_id),
     };
     service::publish(
         tx,

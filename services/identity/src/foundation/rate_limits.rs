@@ -68,6 +68,9 @@ pub(crate) const TOKENS_PER_SERVICE_ACCOUNT: RateLimit =
 /// Comparisons of one directory's secrets with a file. A run of `usher apply` makes up to three.
 pub(crate) const SECRET_COMPARISONS: RateLimit =
     RateLimit::new("secret-comparisons", 300, RateLimit::HOUR, CountLocally);
+/// Changes, tests and domain checks of one root's own directories. Each may call a server that the root has chosen.
+pub(crate) const SSO_SET_UP_STEPS: RateLimit =
+    RateLimit::new("sso:set-up", 300, RateLimit::HOUR, CountLocally);
 /// SCIM requests of one directory.
 pub(crate) const SCIM_REQUESTS: RateLimit =
     RateLimit::new("scim", 6_000, RateLimit::MINUTE, CountLocally);

@@ -41,3 +41,25 @@ ALTER TABLE directories ADD COLUMN saml_read_at timestamptz;
 -- A domain that no directory has at the upgrade counts as released.
 ALTER TABLE domain_claims ADD COLUMN is_released boolean NOT NULL DEFAULT false;
 UPDATE domain_claims SET is_released = true WHERE domain NOT IN (SELECT domain FROM directory_domains);
+
+-- The directories that roots manage themselves. No row is rewritten.
+ALTER TABLE directories ADD COLUMN root_id uuid;
+CREATE INDEX directories_of_root ON directories (root_id) WHERE root_id IS NOT NULL;
+-- `issuer` is unique, but roots may share one.
+ALTER TABLE directories ADD COLUMN shared_issuer text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN is_off boolean NOT NULL DEFAULT false;
+ALTER TABLE directories ADD COLUMN successor_id uuid;
+ALTER TABLE domain_claims ADD COLUMN root_id uuid;
+CREATE INDEX domain_claims_of_directory ON domain_claims (directory_id);
+ALTER TABLE directory_conflicts ADD COLUMN is_by_customer boolean NOT NULL DEFAULT false;
+CREATE TABLE domain_proofs (
+    directory_id uuid NOT NULL REFERENCES directories (id) ON DELETE CASCADE,
+    domain text NOT NULL,
+    token uuid NOT NULL,
+    is_confirmed boolean NOT NULL,
+    is_found boolean NOT NULL,
+    checked_at timestamptz,
+    PRIMARY KEY (directory_id, domain)
+);
+CREATE INDEX domain_proofs_domain ON domain_proofs (domain);
+CREATE INDEX domain_proofs_due ON domain_proofs (checked_at) WHERE checked_at IS NOT NULL;

@@ -45,16 +45,15 @@ pub(crate) mod update;
 use std::sync::Arc;
 
 use api::identity::v1::{Directory, DirectoryProtocol};
-use kernel::{Fields, SealKey, Uuid, parse_id};
-use service::{Caller, HttpClient, Infra};
+use db::{Connection, DbErr};
+use kernel::{SealKey, Uuid};
+use service::{HttpClient, Infra};
 use tokio::sync::Semaphore;
 
 use self::provider::{Client, metadata::Metadata, metrics};
 use crate::{
-    Identity,
-    entity::directory,
-    error::Error,
-    foundation::{directory_changes::publish_change, permissions::require_owner},
+    Identity, entity::directory, error::Error, foundation::directory_changes::publish_change,
+    sso_and_scim::domain_proofs,
 };
 
 /// Directories (SSO identity providers) of the platform.
@@ -65,6 +64,8 @@ const MAX_SAML_VERIFICATIONS: usize = 2;
 /// The keys and the client with which Usher talks to directories and social providers.
 pub(crate) struct Connections {
     http: HttpClient,
+    /// For the URLs that a root has chosen. It calls only public addresses.
+    customers_http: HttpClient,
     /// The endpoints and keys of each provider and issuer, for a minute.
     metadata: moka::future::Cache<(Uuid, String), Arc<Metadata>>,
     /// Encrypts client secrets, LDAP passwords and pending authorisations.
@@ -89,6 +90,7 @@ impl Connections {
     pub(crate) fn open(infra: &Infra) -> Self {
         Self {
             http: HttpClient::for_directories(&infra.settings),
+            customers_http: HttpClient::new(&infra.settings),
             metadata: moka::future::Cache::builder()
                 .max_capacity(MAX_DIRECTORIES)
                 .time_to_live(std::time::Duration::from_secs(60))
@@ -108,21 +110,27 @@ impl Connections {
                 .build(),
         }
     }
-}
 
-/// Returns the directory of a request, if the caller is the platform owner.
-async fn find_for_owner(
-    identity: &Identity,
-    caller: &Caller,
-    id: &str,
-) -> Result<directory::Model, Error> {
-    let id = Fields::only("id", parse_id(id))?;
-    require_owner(identity, caller).await?;
-    find_by_id(identity, id).await
+    /// Returns the client for a directory of this root, or of the platform.
+    fn http_of(&self, root: Option<Uuid>) -> &HttpClient {
+        if root.is_some() { &self.customers_http } else { &self.http }
+    }
 }
 
 async fn find_by_id(identity: &Identity, id: Uuid) -> Result<directory::Model, Error> {
     directory::by_id(id).one(identity.database.read()).await?.ok_or(Error::DirectoryNotFound)
+}
+
+/// Converts a stored directory for the API, with its domains and their proofs.
+pub(crate) async fn show(
+    identity: &Identity,
+    connection: &Connection,
+    row: directory::Model,
+) -> Result<Directory, DbErr> {
+    let domains = row.domains(connection).await?;
+    let mut directory = describe(identity, row, domains);
+    domain_proofs::show(connection, std::slice::from_mut(&mut directory)).await?;
+    Ok(directory)
 }
 
 /// Converts a directory for the API, without its secrets.
@@ -145,7 +153,10 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
         is_secret_expiring: secret_health::is_expiring(Client::from(&row), identity.clock.now()),
         is_secret_refused: row.is_secret_refused,
         id: row.id.to_string(),
-        issuer: if row.lacks_metadata() { String::new() } else { row.issuer },
+        issuer: row.issuer().to_owned(),
+        root_id: api::optional_id(row.root_id),
+        domain_proofs: Vec::new(),
+        is_off: row.is_off,
         display_name: row.display_name,
         client_id: row.client_id,
         client_secret: String::new(),

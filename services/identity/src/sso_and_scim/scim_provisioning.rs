@@ -8,6 +8,7 @@
 //! | `account_updates` | the effect of a bound user on its account |
 //! | `waiting_users` | the users without a binding |
 //! | `deactivation` | the suspension of leavers |
+//! | `customer_limits` | the accounts that a root's own directory cannot take or suspend |
 //! | `late_deletes` | deletions that may mean an earlier user |
 //! | `moved_records` | the `id` of a user whose record has moved to another account |
 //! | `groups` | `/Groups`, which the organisation service stores |
@@ -16,6 +17,7 @@
 mod account_updates;
 pub(crate) mod answer_request;
 pub(crate) mod check_token;
+mod customer_limits;
 mod deactivation;
 pub(crate) mod fill_name_parts;
 pub(crate) mod get_status;

@@ -2,3 +2,4 @@
 
 pub(crate) mod list;
 pub(crate) mod release;
+pub(crate) mod verify;

@@ -69,8 +69,12 @@ impl TestService {
         ids.sort();
         let rows = Vec::from_iter(ids.iter().enumerate().map(|(index, &id)| {
             let display_name = format!("Tenant {index}");
-            let mut row =
-                directory::Model { id, display_name, issuer: id.to_string(), ..Default::default() };
+            let mut row = directory::Model {
+                id,
+                display_name,
+                unique_issuer: id.to_string(),
+                ..Default::default()
+            };
             change(&mut row);
             row.into_active_model()
         }));

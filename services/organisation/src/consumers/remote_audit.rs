@@ -152,12 +152,21 @@ fn decode(message: &Message) -> Option<RemoteEvent> {
 }
 
 fn directory_event(message: &Message) -> Option<RemoteEvent> {
-    let DirectoryChanged { directory_id, version, domains, actor_id, fields, display_name } =
-        DirectoryChanged::decode(message.payload.as_slice()).ok()?;
-    // A released work domain has no directory, so its record names the domain.
-    let is_release = directory_id.is_empty() && fields == ["released_domain"];
-    let id = if is_release { None } else { Some(parse_id(&directory_id).ok()?) };
-    let fields = if is_release { [fields, domains.clone()].concat() } else { fields };
+    let DirectoryChanged {
+        directory_id,
+        version,
+        domains,
+        actor_id,
+        fields,
+        display_name,
+        root_id,
+    } = DirectoryChanged::decode(message.payload.as_slice()).ok()?;
+    // A released or confirmed domain has no directory that is known here, so its record names the domain.
+    let is_domain = directory_id.is_empty()
+        && (fields == ["released_domain"] || fields == ["confirmed_domain"]);
+    let id = if is_domain { None } else { Some(parse_id(&directory_id).ok()?) };
+    let root_id = parse_id(&root_id).ok();
+    let fields = if is_domain { [fields, domains.clone()].concat() } else { fields };
     let actor = parse_id(&actor_id).ok()?;
     let action = RemoteAction {
         actor: (actor, actor_kind(actor == kernel::PROVISIONING_ID)),
@@ -169,7 +178,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
             AuditAction::DirectoriesUpdate
         },
         at: message.time,
-        organisation: PLATFORM,
+        organisation: root_id.unwrap_or(PLATFORM),
         target: ("directory", id),
         details: fields.into_iter().take(20).map(AuditDetail::Field).collect(),
     };
@@ -181,6 +190,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
             version,
             domains: domains.join(" "),
             display_name,
+            root_id,
             ..Default::default()
         }),
     })
@@ -384,7 +394,7 @@ mod tests {
         let found = history(&owner, &PLATFORM.to_string(), "directories.update").await.remove(0);
         assert_eq!(found.details, ["field=released_domain", "field=a.example"]);
         let database = fixture.service.database.read();
-        assert!(!directory::has_domain(database, "a.example").await.unwrap());
+        assert!(!directory::has_domain(database, PLATFORM, "a.example").await.unwrap());
     }
 
     async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(test_infra: TestInfra) {
@@ -404,6 +414,7 @@ mod tests {
                 domains,
                 actor_id: id.clone(),
                 fields: Vec::from_iter(field.map(str::to_owned)),
+                ..Default::default()
             };
             handle(
                 &fixture.service,
@@ -412,7 +423,8 @@ mod tests {
             .await
             .unwrap();
             for domain in ["a.example", "b.example", "c.example", "example", "a.ex"] {
-                let is_known = directory::has_domain(fixture.service.database.read(), domain).await;
+                let is_known =
+                    directory::has_domain(fixture.service.database.read(), PLATFORM, domain).await;
                 assert_eq!(is_known.unwrap(), stored.split(' ').any(|it| it == domain), "{domain}");
             }
         }

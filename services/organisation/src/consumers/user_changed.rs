@@ -1,3 +1,5 @@
+mod root_leaver;
+
 use api::identity::v1::{UserChange, UserChanged};
 use bus::Queue;
 use kernel::{AuditAction, AuditDetail, Uuid, parse_id};
@@ -30,6 +32,11 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let event = UserChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let (id, record) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
+    // The account has not changed.
+    if event.fields == [api::ROOT_LEAVER] {
+        let suspended = root_leaver::suspend(service, &message, record.actor.0, id).await;
+        return suspended.map_err(|error| HandlerError::Retry(error.to_string()));
+    }
     let replaced_by = parse_id(&event.replaced_by_id).ok();
     let was_address_foreign = record.action == AuditAction::UsersCorrectEmail
         || event.fields.iter().any(|it| it == "reassigned_email");
@@ -41,8 +48,10 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
 
 /// Returns true for an event that ends or restores rights. It must not wait behind a directory's first sync.
 pub(crate) fn is_urgent(message: &Message) -> bool {
-    let change = UserChanged::decode(message.payload.as_slice()).map(|it| it.change());
-    matches!(change, Ok(UserChange::Suspended | UserChange::Resumed | UserChange::Erased))
+    UserChanged::decode(message.payload.as_slice()).is_ok_and(|event| {
+        matches!(event.change(), UserChange::Suspended | UserChange::Resumed | UserChange::Erased)
+            || event.fields == [api::ROOT_LEAVER]
+    })
 }
 
 /// Returns the user, and the record for the audit log.
@@ -109,11 +118,13 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
 mod tests {
     mod unverified;
 
-    use api::identity::v1::UserStatus;
-    use api::organisation::v1::{
-        AcceptInvitationRequest, ChangesRecorded, CreateApplicationRequest, GetInvitationRequest,
-        GetMembershipRequest, GrantApplicationAccessRequest, MembershipState,
-        ReissueInvitationRequest,
+    use api::{
+        identity::v1::UserStatus,
+        organisation::v1::{
+            AcceptInvitationRequest, ChangesRecorded, CreateApplicationRequest,
+            GetInvitationRequest, GetMembershipRequest, GrantApplicationAccessRequest,
+            MembershipState, ReissueInvitationRequest,
+        },
     };
     use kernel::Duration;
     use sea_orm::EntityTrait as _;

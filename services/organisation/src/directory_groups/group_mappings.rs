@@ -1,4 +1,4 @@
-//! Group mappings: which roles the members of a directory's group get. Only the operator changes them.
+//! Group mappings: which roles the members of a directory's group get. Only the directory's managers change them.
 //!
 //! | File | Content |
 //! |---|---|

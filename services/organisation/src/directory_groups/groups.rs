@@ -23,7 +23,7 @@ mod mass_removal_alert;
 mod members;
 pub(crate) mod metrics;
 pub(crate) mod origins;
-mod ownerless_root_alert;
+pub(crate) mod ownerless_root_alert;
 pub(crate) mod provisioned;
 pub(crate) mod reconciler;
 pub(crate) mod remove_member;

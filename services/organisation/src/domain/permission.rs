@@ -97,7 +97,8 @@ mod tests {
             invitations.create invitations.reissue invitations.revoke deliveries.read owners.manage \
             organisations.archive organisations.move members.create members.update members.suspend members.remove \
             invitations.update roles.manage requests.read requests.decide applications.manage applications.grant \
-            audit.read templates.read templates.update deliveries.resend operations.manage users.manage users.support";
+            audit.read templates.read templates.update deliveries.resend operations.manage users.manage users.support \
+            sso.manage";
         for (position, key) in released.split(' ').enumerate() {
             assert_eq!(Permission::parse(key).unwrap().bit(), 1 << position, "{key}");
         }

@@ -53,10 +53,12 @@ pub(crate) enum BuiltIn {
     Helpdesk = 6,
     /// Reads all organisations, and changes nothing. It can be granted only at the platform.
     Auditor = 7,
+    /// Manages a root's own directories. It can be granted only at a root that may have some.
+    SsoAdmin = 8,
 }
 
 impl BuiltIn {
-    pub(crate) const ALL: [Self; 7] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::Owner,
         Self::Admin,
         Self::Approver,
@@ -64,6 +66,7 @@ impl BuiltIn {
         Self::Support,
         Self::Helpdesk,
         Self::Auditor,
+        Self::SsoAdmin,
     ];
 
     /// The identifier of the role's row.
@@ -91,13 +94,16 @@ impl BuiltIn {
             Self::Support => "support",
             Self::Helpdesk => "helpdesk",
             Self::Auditor => "auditor",
+            Self::SsoAdmin => "sso-admin",
         }
     }
 
     /// Returns true if a root cannot have a role of its own with this key. Roots could use `helpdesk` and
     /// `auditor` before they were built in.
     pub(crate) fn reserves(folded_key: &str) -> bool {
-        [Self::Owner, Self::Admin, Self::Support].into_iter().any(|role| role.key() == folded_key)
+        [Self::Owner, Self::Admin, Self::Support, Self::SsoAdmin]
+            .into_iter()
+            .any(|role| role.key() == folded_key)
     }
 
     /// Returns true if the role can be granted: with `at_platform` at the platform, otherwise at organisations.
@@ -106,7 +112,7 @@ impl BuiltIn {
     pub(crate) fn can_be_given(self, at_platform: bool) -> bool {
         match self {
             Self::Owner | Self::Admin => true,
-            Self::Approver | Self::User => !at_platform,
+            Self::Approver | Self::User | Self::SsoAdmin => !at_platform,
             Self::Support | Self::Helpdesk | Self::Auditor => at_platform,
         }
     }
@@ -179,6 +185,7 @@ impl BuiltIn {
                 }
             }
             Self::User => const { Permissions::of(&[OrganisationsRead]) },
+            Self::SsoAdmin => const { Permissions::of(&[OrganisationsRead, SsoManage]) },
             Self::Helpdesk => {
                 const {
                     Permissions::of(&[
@@ -345,8 +352,14 @@ mod tests {
             .iter()
             .filter(|it| !BuiltIn::Admin.permissions().contains(*it))
             .collect();
-        let expected =
-            [OrganisationsMove, OperationsManage, UsersSupport, UsersManage, OwnersManage];
+        let expected = [
+            OrganisationsMove,
+            OperationsManage,
+            UsersSupport,
+            UsersManage,
+            SsoManage,
+            OwnersManage,
+        ];
         assert_eq!(lacks, expected);
     }
 }

@@ -54,6 +54,8 @@ pub(crate) struct Draft {
     pub may_read_members: bool,
     pub life: Duration,
     pub join_link: Option<Uuid>,
+    /// The directory at which the invitee is signing in. It counts as the author, and no email is needed.
+    pub directory: Option<Uuid>,
     /// See [`invitation::Model::needs_approval`].
     pub needs_approval: bool,
     inviter: (Uuid, GrantorKind),
@@ -161,6 +163,7 @@ impl Draft {
             default_role: offer.default_access(&resolved),
             has_default_application: false,
             join_link: None,
+            directory: None,
             needs_approval: false,
             gives_no_access: offer.application.is_some() && !resolved.gives_access(),
             organisation,
@@ -233,6 +236,7 @@ impl Draft {
             default_role: Roles::default(),
             has_default_application: false,
             join_link: None,
+            directory: None,
             needs_approval: false,
             gives_no_access: false,
             refuses_accounts: false,

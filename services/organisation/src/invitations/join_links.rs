@@ -8,12 +8,16 @@ pub(crate) mod create;
 pub(crate) mod get;
 pub(crate) mod inspect;
 pub(crate) mod list;
+pub(crate) mod of_directory;
+mod offer;
+mod open_offers;
 pub(crate) mod reserve_use;
 pub(crate) mod revoke;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod use_link;
 mod view;
+mod visit;
 
 use kernel::Uuid;
 use sea_orm::EntityTrait as _;
@@ -34,7 +38,8 @@ async fn find_visible_to(
     id: Uuid,
     call: &Call,
 ) -> Result<(Model, Rights), Error> {
-    let link = Entity::find_by_id(id).one(connection).await?.ok_or(Error::JoinLinkNotFound)?;
+    let link = Entity::find_by_id(id).one(connection).await?;
+    let link = link.filter(|link| link.directory_id.is_none()).ok_or(Error::JoinLinkNotFound)?;
     let rights = service.rights(call, connection, link.organisation_id).await?;
     let may_read = rights.allow(Permission::InvitationsRead)
         || inviters_own::applies(call, &rights, link.creator_id);

@@ -31,6 +31,8 @@ struct NewInvitation<'a> {
     row: invitation::Model,
     root: Uuid,
     is_bulk: bool,
+    /// See [`Draft::directory`].
+    directory: Option<Uuid>,
     /// True if the invitee already has an account, and the organisation's policy refuses existing accounts.
     is_refused: bool,
 }
@@ -156,9 +158,9 @@ async fn build<'a>(
             return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(invitee) });
         }
         let is_refused = has_account && !account.email_unverified && draft.refuses_accounts;
-        let Draft { root, is_bulk, .. } = draft;
+        let Draft { root, is_bulk, directory, .. } = draft;
         let row = draft.row(service, invitee, change.now);
-        Ok(NewInvitation { call, row, root, is_bulk, is_refused })
+        Ok(NewInvitation { call, row, root, is_bulk, directory, is_refused })
     };
     Ok(wanted.into_iter().zip(pairs).map(build).collect())
 }
@@ -220,12 +222,17 @@ async fn record_created(
 ) -> Result<(), DbErr> {
     let mut mails = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
-    for NewInvitation { call, row, root, is_bulk, .. } in created {
-        let mail = call.span.in_scope(|| queued_mail::Model::link(row, *root, change.now));
-        mails.push(queued_mail::Model { is_bulk: *is_bulk, ..mail });
+    for NewInvitation { call, row, root, is_bulk, directory, .. } in created {
         let record = Record::of("invitation", row.id, row.organisation_id);
         let record = super::with_offer(record.invitation(row.id), row);
-        records.push(caller_row(service, call, record, change.now));
+        let mut record = caller_row(service, call, record, change.now);
+        if directory.is_some() {
+            record.actor_id = *directory;
+        } else {
+            let mail = call.span.in_scope(|| queued_mail::Model::link(row, *root, change.now));
+            mails.push(queued_mail::Model { is_bulk: *is_bulk, ..mail });
+        }
+        records.push(record);
     }
     mail_queue::add(change, mails).await?;
     audit::write::insert(change, records).await?;

@@ -6,7 +6,7 @@
 pub(crate) mod accounts;
 mod admission;
 pub(crate) mod begin_and_end;
-mod bound_service_accounts;
+pub(crate) mod bound_accounts;
 mod consent;
 pub(crate) mod count_managers;
 pub(crate) mod create;

@@ -40,3 +40,13 @@ CREATE TABLE mailbox_keys (
     masked_key bytea NOT NULL,
     created_at timestamptz NOT NULL
 );
+
+-- The roots that manage their own directories. No row is rewritten.
+ALTER TABLE organisations ADD COLUMN allows_own_sso boolean NOT NULL DEFAULT false;
+ALTER TABLE directories ADD COLUMN root_id uuid;
+CREATE INDEX directories_of_root ON directories (root_id) WHERE root_id IS NOT NULL;
+-- A role that had all permissions gets `sso.manage`, or it could no longer grant the role `owner`.
+UPDATE roles SET permissions = permissions | 536870912 WHERE permissions & 268435455 = 268435455;
+-- The directory whose people join by this link, which has no token.
+ALTER TABLE join_links ADD COLUMN directory_id uuid;
+CREATE INDEX join_links_of_directory ON join_links (directory_id) WHERE directory_id IS NOT NULL;

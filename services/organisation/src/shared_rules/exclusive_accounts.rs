@@ -5,7 +5,8 @@
 //!
 //! - the person has a membership, a pending invitation or a pending access request outside the tree;
 //! - they signed up at another tenant's application, or use an open one, which needs no membership;
-//! - a directory provisions it that is not the root's own. An own directory has enabled mappings, all to the tree.
+//! - a directory provisions it that is not the root's own. An own directory is one that the root manages, or
+//!   one whose enabled mappings all lead to the tree.
 //!
 //! The platform's applications serve all tenants, so they do not count.
 
@@ -26,6 +27,7 @@ use crate::{
         access_request::{self, Column as Request},
         ancestor,
         application::{self, Column as Application},
+        directory,
         group_mapping::{self, Column as Mapping},
         invitation::{self, Column as Invitation},
         membership::{self, Column as Member},
@@ -37,14 +39,19 @@ use crate::{
 /// The claim of one root to accounts.
 pub(crate) struct Ownership {
     pub root: Uuid,
-    /// The directories with a mapping to the tree. Those without one to another tree are the root's own.
+    /// The directories that the root manages, or that have a mapping to the tree. Those without one to another tree are the root's own.
     pub directories: Vec<Uuid>,
 }
 
 impl Ownership {
     pub(crate) async fn read(connection: &db::Connection, root: Uuid) -> Result<Self, DbErr> {
         let mapped = mapped_directories().filter(is_inside(root, Mapping::OrganisationId));
-        Ok(Self { root, directories: mapped.into_tuple().all(connection).await? })
+        let mut directories: Vec<Uuid> = mapped.into_tuple().all(connection).await?;
+        let managed = directory::of_root(root).all(connection).await?;
+        directories.extend(managed.iter().map(|it| it.id));
+        directories.sort();
+        directories.dedup();
+        Ok(Self { root, directories })
     }
 
     /// Returns those of the accounts that belong nowhere else.

@@ -88,8 +88,15 @@ impl DirectoriesCommand {
                 response(client.update_directory(metadata.into_request()?).await)?.directory
             }
             Self::Activate { id } => {
-                response(client.activate_directory(ActivateDirectoryRequest { id }).await)?
-                    .directory
+                response(
+                    client
+                        .activate_directory(ActivateDirectoryRequest {
+                            id,
+                            replaced_directory_id: String::new(),
+                        })
+                        .await,
+                )?
+                .directory
             }
             Self::Check { id } => {
                 let checked = response(client.check_directory(CheckDirectoryRequest { id }).await)?;

@@ -11,6 +11,7 @@ use crate::openid::scene::{Reply, Scene};
 
 mod applications;
 mod claims;
+mod customers;
 mod joining;
 mod pages;
 mod password_accounts;

@@ -36,6 +36,7 @@ pub(crate) const FACTOR: &[Row] = &[
     (Field("display_name"), "display_name", "name-wrong"),
     (Reason(CodeWrong), "code", "factor-code-wrong"),
     (Reason(PasskeyInvalid), "passkey-button", "passkey-unknown"),
+    (Reason(LastOwner), "step", "managed-account.last-owner"),
     (Reason(TooManyAttempts), "code", "too-many-attempts"),
 ];
 
@@ -69,6 +70,7 @@ pub(crate) const TO_DIRECTORY: &[Row] = &[
     (Field("email"), "email", "wrong-address"),
     (Reason(DirectoryNotFound), "email", "directory-none"),
     (Reason(DirectoryUnavailable), "email", "directory-away"),
+    (Reason(DirectoryOff), "email", "problem-directory-off"),
     (Reason(TooManyAttempts), "email", "too-many-attempts"),
 ];
 
@@ -131,6 +133,23 @@ pub(crate) const DIRECTORY: &[Row] = &[
     (Reason(UpgradeInProgress), "display_name", "saml-upgrade"),
     (Reason(DirectoryDomainTaken), "domains", "directory-domains.taken"),
     (Reason(TrialRequired), "draft", "directory-activate.untried"),
+    (Reason(DomainNotProved), "proofs", "domain-proof.not-found"),
+    (Reason(TooManyAttempts), "settings", "too-many-attempts"),
+];
+
+/// What the people of a directory join as.
+pub(crate) const JOINING: &[Row] = &[
+    (Field("joining.roles"), "roles", "joining.no-role"),
+    (Field("joining.application_id"), "applications", "mapping-applications.wrong"),
+    (Field("joining.application_roles"), "applications", "mapping-applications.wrong"),
+    (Reason(OrganisationNotFound), "organisation", "organisations-not-found"),
+    (Reason(OrganisationArchived), "organisation", "problem-organisation-archived"),
+    (Reason(OrganisationSuspended), "organisation", "problem-organisation-suspended"),
+    (Reason(JoinLinkRoleAdministrative), "roles", "join-link-administrative"),
+    (Reason(GrantCeilingExceeded), "roles", "mapping-roles.above-ceiling"),
+    (Reason(DomainNotAllowed), "organisation", "invite-domain"),
+    (Reason(JoinLinkFieldsRequired), "organisation", "join-link-obstacle.fields"),
+    (Reason(JoinLinksDisabled), "organisation", "join-link-obstacle.disabled"),
 ];
 
 /// Saving the metadata of a SAML provider.
@@ -138,6 +157,7 @@ pub(crate) const SAML_METADATA: &[Row] = &[
     (Field("directory.saml_subject_attribute"), "attribute", "directory-enter"),
     (Reason(EtagMismatch), "metadata_url", "directory-changed"),
     (Reason(DirectoryExists), "metadata_url", "directory-issuer.taken"),
+    (Reason(DomainNotProved), "file", "domain-proof.new-key"),
     (Reason(DirectoryDomainTaken), "domains", "directory-domains.taken"),
 ];
 

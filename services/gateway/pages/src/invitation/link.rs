@@ -11,7 +11,9 @@ use axum::{
 };
 use gateway_web::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    language, markup_with,
+    language,
+    language::translate_with,
+    markup_with,
     offer::{access, terms},
     openid::follow_appearance,
     page,
@@ -148,7 +150,16 @@ impl Link {
         let (invitee, directory) =
             tokio::join!(invitee(gateway, &invitation), directories.find_directory(request));
         let invitee = invitee.map_err(own_call_problem)?;
-        let directory = directory?.into_inner();
+        let mut directory = directory?.into_inner();
+        let mut terms = terms(&invitation, "", gateway.clock.now());
+        if !directory.root_id.is_empty() && directory.root_id != answer.root_id {
+            if invitee.directory_id.is_empty() && invitee.provisioned_by_id.is_empty() {
+                // The directory of another root has nothing to do with this person.
+                directory.display_name.clear();
+            } else {
+                terms.push(translate_with("join-managed", "directory", &directory.display_name));
+            }
+        }
         let policy = answer.sign_in_policy.unwrap_or_default();
         let awaits_sso = !invitee.provisioned_by_id.is_empty()
             && invitee.has_password == Some(false)
@@ -164,7 +175,7 @@ impl Link {
         Ok(Self {
             token,
             name: TypedName::new(&invitation.display_name, &answer.given_name, &answer.family_name),
-            terms: terms(&invitation, "", gateway.clock.now()),
+            terms,
             invitation,
             organisation: answer.organisation_display_name,
             inviter: answer.inviter_display_name,

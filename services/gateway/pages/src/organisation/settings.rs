@@ -16,6 +16,7 @@ mod role;
 mod roles;
 mod sender;
 mod sign_in;
+mod sso;
 
 use api::{
     Reason,
@@ -56,6 +57,7 @@ pub(super) fn routes() -> Router<Gateway> {
         )
         .route("/organisations/{id}/settings/look", get_post(branding::show, branding::change))
         .route("/organisations/{id}/settings/sign-in", get_post(sign_in::show, sign_in::change))
+        .route("/organisations/{id}/settings/sso", get_post(sso::show, sso::create))
         .route("/organisations/{id}/settings/help", get_post(help::show, help::change))
         .route(
             "/organisations/{id}/settings/attributes",
@@ -132,11 +134,16 @@ async fn show(
         // The platform cannot be moved or closed, and its name is part of its branding.
         return Ok(Redirect::to(&format!("/organisations/{id}/settings/look")).into_response());
     }
+    if settings.tabs.organisation.may_manage_sso
+        && !settings.tabs.may(Permission::OrganisationsUpdate)
+    {
+        return Ok(Redirect::to(&format!("/organisations/{id}/settings/sso")).into_response());
+    }
     Ok(page(StatusCode::OK, settings))
 }
 
 /// `POST /organisations/{id}/settings`: renames, suspends, resumes, archives or restores the organisation, cancels
-/// its deletion, or changes its external identifier, and leads back to the page (303).
+/// its deletion, or changes its external identifier or whether it runs its own SSO, and leads back to the page (303).
 ///
 /// Errors: 422 with the page, the typed text and the reason.
 async fn change(
@@ -219,6 +226,16 @@ async fn apply(
             if message_only && answer.organisation.is_some_and(|it| !it.suspended) {
                 return Err(FormErrors::one("message", translate("suspension.resumed")).into());
             }
+        }
+        action @ ("allow-sso" | "forbid-sso") => {
+            let organisation =
+                Organisation { id, allows_own_sso: action == "allow-sso", ..Default::default() };
+            let request = UpdateOrganisationRequest {
+                organisation: Some(organisation),
+                update_mask: Some(FieldMask { paths: vec!["allows_own_sso".to_owned()] }),
+                ..Default::default()
+            };
+            organisations.update_organisation(request).await?;
         }
         "resume" => {
             let request = ResumeOrganisationRequest { id, request_id };

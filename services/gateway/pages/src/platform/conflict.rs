@@ -39,7 +39,8 @@ struct Question {
     conflict: DirectoryConflict,
     account: User,
     choice: Choice,
-    /// The rights and former subjects that pass to the person. `None` if the account does not pass.
+    /// The rights and former subjects that pass to the person. `None` if the account does not pass, and for a
+    /// root, whose accounts have no rights outside it.
     rights: Option<ListSubjectMembershipsResponse>,
 }
 
@@ -125,7 +126,10 @@ impl Question {
         let Some(choice) = choice else { return Ok(None) };
         let account = conflict.account.clone().ok_or_else(Problem::internal)?;
         let mut rights = None;
-        if choice.decision == ConflictDecision::SamePerson && !is_about_leaving(&conflict) {
+        if choice.decision == ConflictDecision::SamePerson
+            && !is_about_leaving(&conflict)
+            && place.is_staff()
+        {
             let request = ListSubjectMembershipsRequest {
                 user_id: account.id.clone(),
                 page_size: 100,
@@ -142,7 +146,7 @@ impl Question {
 
 /// `GET /platform/directories/{id}/conflicts/{conflict_id}?decision=`: shows what a decision would do.
 ///
-/// Errors: 303 to the list if the decision is no longer possible; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the list if the decision is no longer possible; 403 for everybody but the directory's managers.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,

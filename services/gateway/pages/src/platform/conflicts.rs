@@ -40,12 +40,18 @@ pub(super) struct Conflicts {
     next_page_token: String,
     /// True if only the first few are shown.
     is_cut: bool,
+    is_staff: bool,
 }
 
 impl Conflicts {
     /// Reads the first few conflicts of a directory.
-    pub async fn first(gateway: &Gateway, person: &Auth, directory: &str) -> Result<Self, Status> {
-        let mut first = Self::read(gateway, person, directory, String::new()).await?;
+    pub async fn first(
+        gateway: &Gateway,
+        person: &Auth,
+        directory: &str,
+        is_staff: bool,
+    ) -> Result<Self, Status> {
+        let mut first = Self::read(gateway, person, directory, is_staff, String::new()).await?;
         first.is_cut = first.open.len() > FIRST_FEW || !first.next_page_token.is_empty();
         first.open.truncate(FIRST_FEW);
         Ok(first)
@@ -59,6 +65,7 @@ impl Conflicts {
         gateway: &Gateway,
         person: &Auth,
         directory: &str,
+        is_staff: bool,
         mut page_token: String,
     ) -> Result<Self, Status> {
         let mut service = gateway.directories(person.clone());
@@ -77,7 +84,7 @@ impl Conflicts {
             }
         }
         let path = format!("/platform/directories/{directory}/conflicts");
-        Ok(Self { path, open, next_page_token: page_token, is_cut: false })
+        Ok(Self { path, open, next_page_token: page_token, is_cut: false, is_staff })
     }
 }
 
@@ -86,10 +93,14 @@ impl Conflicts {
 #[template(path = "parts/conflict.html")]
 struct Sides<'a> {
     conflict: &'a DirectoryConflict,
+    is_staff: bool,
 }
 
-pub(super) fn sides(conflict: &DirectoryConflict) -> impl Template {
-    Sides { conflict }
+pub(super) fn sides<'a>(
+    conflict: &'a DirectoryConflict,
+    is_staff: &bool,
+) -> impl Template + use<'a> {
+    Sides { conflict, is_staff: *is_staff }
 }
 
 impl Sides<'_> {
@@ -103,7 +114,10 @@ impl Sides<'_> {
 
     /// Returns the accounts, each with its title.
     fn accounts(&self) -> Vec<(String, &User)> {
-        let DirectoryConflict { account, own_account, .. } = self.conflict;
+        let DirectoryConflict { account, own_account, needs_staff: false, .. } = self.conflict
+        else {
+            return Vec::new();
+        };
         let both = [("conflicts.account", account), ("conflicts.own-account", own_account)];
         both.into_iter().filter_map(|(title, it)| Some((translate(title), it.as_ref()?))).collect()
     }
@@ -138,6 +152,9 @@ pub(super) fn choices(conflict: &DirectoryConflict) -> Vec<Choice> {
 
 /// Says what to do where the buttons do not help.
 fn next_step(conflict: &DirectoryConflict) -> Option<String> {
+    if conflict.needs_staff {
+        return Some(translate("conflict-next.staff"));
+    }
     let account = conflict.account.as_ref().filter(|_| !is_about_leaving(conflict))?;
     Some(translate(match (conflict.can_be_same, conflict.can_be_different) {
         (false, false) if account.email_dispute.is_some() => "conflict-next.disputed",
@@ -162,7 +179,7 @@ struct ConflictsPage {
 
 /// `GET /platform/directories/{id}/conflicts?page_token=&outcome=`: lists the open conflicts of a directory.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the sign-in page without a session; 403 for everybody but the directory's managers.
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
@@ -172,9 +189,10 @@ pub(super) async fn list(
     let page_token = parameters.text("page_token");
     let outcome = parameters.text("outcome");
     ensure_valid([parameters.fields])?;
+    let place = Place::read(&gateway, &person, &id).await?;
     let content = ConflictsPage {
-        place: Place::read(&gateway, &person, &id).await?,
-        conflicts: Conflicts::read(&gateway, &person, &id, page_token).await?,
+        conflicts: Conflicts::read(&gateway, &person, &id, place.is_staff(), page_token).await?,
+        place,
         resolved: find_message(&format!("conflict-resolved.{outcome}")),
         is_outdated: outcome == "outdated",
     };

@@ -15,7 +15,7 @@ use gateway_web::{
 use service::Auth;
 use tonic::Code;
 
-use super::tabs;
+use super::{directory::checklist::domain_trouble, tabs};
 use crate::{
     form_messages,
     lists::{self, Choices, List},
@@ -87,6 +87,7 @@ async fn show(
         query: list.get("query").to_owned(),
         with_conflicts: lists::chosen(&CHOICES, list.get("state")),
         with_secret_warning: list.get("state") == "secret",
+        root_id: String::new(),
     };
     let mut directories = gateway.directories(person);
     let listed = directories.list_directories(request).await?.into_inner();

@@ -1,3 +1,4 @@
+pub(super) mod checklist;
 pub(super) mod metadata;
 
 use api::{
@@ -5,7 +6,8 @@ use api::{
     identity::v1::{
         ActivateDirectoryRequest, CheckDirectoryRequest, CreateDirectoryDraftRequest,
         DeleteDirectoryRequest, Directory, DirectoryFinding, DirectoryProtocol,
-        GetDirectoryRequest, UpdateDirectoryRequest, begin_directory_sign_in_request::Person,
+        UpdateDirectoryRequest, VerifyDirectoryDomainRequest,
+        begin_directory_sign_in_request::Person,
     },
     organisation::v1::GetOrganisationRequest,
 };
@@ -25,9 +27,11 @@ use gateway_web::{
 use prost_types::FieldMask;
 use service::Auth;
 
+use self::checklist::Checklist;
 use super::{
     conflicts::Conflicts,
     organisation_field::{Matches, ancestors, find_organisation},
+    provisioning::Place,
     tabs,
 };
 use crate::{
@@ -43,14 +47,10 @@ const NEW_SAML: &str = "new-saml";
 /// The fields that the form always saves. An empty secret keeps the stored one.
 // Serves 0.6: the form also sends `stored_expiry` and `stored_request`, without which that gateway would not clear the
 // expiry, `scope` or `form_post`.
-const FIELDS: [&str; 13] = [
-    "display_name",
-    "client_id",
-    "client_secret_expires_on",
-    "domains",
-    "scope",
-    "form_post",
-    "trusts_mfa",
+const FIELDS: [&str; 6] =
+    ["display_name", "client_secret_expires_on", "domains", "scope", "form_post", "trusts_mfa"];
+/// The fields that only the form of the platform's owners has.
+const STAFF_FIELDS: [&str; 6] = [
     "ldap_url",
     "ldap_bind_name",
     "ldap_base",
@@ -77,6 +77,8 @@ struct OneDirectory {
     findings: Vec<DirectoryFinding>,
     notices: DirectoryNotices,
     conflicts: Conflicts,
+    /// The steps of a root's own directory.
+    checklist: Option<Checklist>,
     /// Sent with the form, so that a second click creates no second directory.
     request_id: String,
     errors: FormErrors,
@@ -89,18 +91,13 @@ impl OneDirectory {
         id: &str,
         typed: Option<Directory>,
     ) -> Result<Self, Problem> {
-        let tabs = tabs(gateway, person, "directories").await?;
-        tabs.require_platform_owner()?;
-        let stored = match id {
-            NEW | NEW_SAML => None,
-            id => {
-                gateway
-                    .directories(person.clone())
-                    .get_directory(GetDirectoryRequest { id: id.to_owned() })
-                    .await?
-                    .into_inner()
-                    .directory
-            }
+        let (tabs, stored) = if matches!(id, NEW | NEW_SAML) {
+            let tabs = tabs(gateway, person, "directories").await?;
+            tabs.require_platform_owner()?;
+            (tabs, None)
+        } else {
+            let Place { tabs, directory } = Place::find(gateway, person, id).await?;
+            (tabs, Some(directory))
         };
         let shown = typed.or_else(|| stored.clone()).unwrap_or_default();
         let named = async |id: &String| {
@@ -120,7 +117,12 @@ impl OneDirectory {
         let mut conflicts = Conflicts::default();
         if stored.as_ref().is_some_and(|it| !it.is_draft) {
             notices = DirectoryNotices::read(gateway, person, id).await;
-            conflicts = Conflicts::first(gateway, person, id).await?;
+            conflicts = Conflicts::first(gateway, person, id, tabs.is_platform_owner).await?;
+        }
+        let mut checklist = None;
+        if let Some(own) = stored.clone().filter(|it| !it.root_id.is_empty()) {
+            checklist =
+                Some(Checklist::read(gateway, person, &tabs, own, !conflicts.is_empty()).await?);
         }
         notices.warn_of_secrets(stored.clone());
         Ok(Self {
@@ -134,6 +136,7 @@ impl OneDirectory {
             findings: Vec::new(),
             notices,
             conflicts,
+            checklist,
             request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),
         })
@@ -152,6 +155,11 @@ impl OneDirectory {
         self.stored.as_ref().is_some_and(|it| it.is_draft)
     }
 
+    /// Returns true for a root's draft that does not know its provider yet.
+    fn lacks_provider(&self) -> bool {
+        self.stored.as_ref().is_some_and(|it| it.issuer.is_empty())
+    }
+
     /// Answers with the page. Its button for a trial sign-in leads to the identity provider.
     fn into_page(self) -> Response {
         let has_trial = self.is_draft() || !self.findings.is_empty();
@@ -162,7 +170,7 @@ impl OneDirectory {
 
 /// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` or `new-saml` an empty one.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the sign-in page without a session; 403 for everybody but the directory's managers.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
@@ -171,8 +179,8 @@ pub(super) async fn show(
     Ok(OneDirectory::read(&gateway, &person, &id, None).await?.into_page())
 }
 
-/// `POST /platform/directories/{id}`: saves, activates or deletes a directory (303), tests it, or begins a trial
-/// sign-in (303). A new directory is a draft.
+/// `POST /platform/directories/{id}`: saves, activates, switches or deletes a directory, or verifies a domain (303),
+/// tests it, or begins a trial sign-in (303). A new directory is a draft.
 ///
 /// Errors: 422 with the form, the typed text without the secrets, and all errors.
 pub(super) async fn change(
@@ -196,13 +204,47 @@ pub(super) async fn change(
                     led => Ok(led?),
                 };
             }
+            "verify" | "confirm" => {
+                let domain = form.text("domain").to_owned();
+                let request = VerifyDirectoryDomainRequest {
+                    id: id.clone(),
+                    domain,
+                    confirm: action == "confirm",
+                };
+                directories.verify_directory_domain(request).await?;
+                format!("/platform/directories/{id}")
+            }
             "activate" => {
-                directories.activate_directory(ActivateDirectoryRequest { id: id.clone() }).await?;
+                let replaced_directory_id = form.text("replaced").to_owned();
+                directories
+                    .activate_directory(ActivateDirectoryRequest {
+                        id: id.clone(),
+                        replaced_directory_id,
+                    })
+                    .await?;
+                format!("/platform/directories/{id}?saved=1")
+            }
+            "off" | "on" => {
+                let request = UpdateDirectoryRequest {
+                    directory: Some(Directory {
+                        id: id.clone(),
+                        is_off: action == "off",
+                        ..Default::default()
+                    }),
+                    update_mask: Some(FieldMask { paths: vec!["is_off".to_owned()] }),
+                    ..Default::default()
+                };
+                directories.update_directory(request).await?;
                 format!("/platform/directories/{id}?saved=1")
             }
             "delete" => {
                 directories.delete_directory(DeleteDirectoryRequest { id: id.clone() }).await?;
-                "/platform/directories?saved=directory-deleted".to_owned()
+                match kernel::parse_id(form.text("root")) {
+                    Ok(root) => {
+                        format!("/organisations/{root}/settings/sso?saved=directory-deleted&all=1")
+                    }
+                    Err(_) => "/platform/directories?saved=directory-deleted".to_owned(),
+                }
             }
             _ => format!(
                 "/platform/directories/{}?saved=1",
@@ -273,10 +315,20 @@ async fn save(
         let secrets = ["client_secret", "ldap_password"]
             .into_iter()
             .filter(|name| !form.text(name).is_empty());
+        // A root's draft can change its domains before it knows its provider.
+        let has_provider = form.text("lacks_provider").is_empty() || !typed.issuer.is_empty();
+        let client = has_provider.then_some("client_id");
         // Only the form of a draft has this field.
-        let issuer = form.texts("issuer").next().map(|_| "issuer");
+        let issuer = form.texts("issuer").next().filter(|_| has_provider).map(|_| "issuer");
+        let of_staff = STAFF_FIELDS.into_iter().filter(|_| form.text("is_customer").is_empty());
         let equal_ids = typed.requires_equal_ids.map(|_| "requires_equal_ids");
-        let paths = FIELDS.into_iter().chain(secrets).chain(issuer).chain(equal_ids);
+        let paths = FIELDS
+            .into_iter()
+            .chain(of_staff)
+            .chain(client)
+            .chain(secrets)
+            .chain(issuer)
+            .chain(equal_ids);
         let paths = paths.map(str::to_owned).collect();
         let request = UpdateDirectoryRequest {
             directory: Some(typed),
@@ -290,10 +342,6 @@ async fn save(
 
 fn read(form: &Form) -> Directory {
     let text = |name: &str| form.text(name).trim().to_owned();
-    let domains = form
-        .text("domains")
-        .split(|c: char| c.is_whitespace() || c == ',')
-        .filter(|it| !it.is_empty());
     // Until somebody changes this box, the service chooses the value by the issuer.
     let requires_equal_ids = Some(!text("requires_equal_ids").is_empty())
         .filter(|is_ticked| *is_ticked == text("stored_equal_ids").is_empty());
@@ -304,7 +352,7 @@ fn read(form: &Form) -> Directory {
         client_id: text("client_id"),
         client_secret: text("client_secret"),
         client_secret_expires_on: text("client_secret_expires_on"),
-        domains: domains.map(|it| it.trim_start_matches('@').to_owned()).collect(),
+        domains: typed_domains(form),
         trusts_mfa: !text("trusts_mfa").is_empty(),
         requires_equal_ids,
         ldap_url: text("ldap_url"),
@@ -318,4 +366,9 @@ fn read(form: &Form) -> Directory {
         search_organisation_ids: form.texts("organisations").map(str::to_owned).collect(),
         ..Default::default()
     }
+}
+
+pub(crate) fn typed_domains(form: &Form) -> Vec<String> {
+    let words = form.text("domains").split(|c: char| c.is_whitespace() || c == ',');
+    words.filter(|it| !it.is_empty()).map(|it| it.trim_start_matches('@').to_owned()).collect()
 }

@@ -1,7 +1,7 @@
 //! The form of a group mapping. Without JavaScript it has three steps: the organisation, its roles, and a review.
 
 mod change;
-mod choices;
+pub(super) mod choices;
 mod picker;
 
 use api::organisation::v1::{FindGroupsRequest, GetGroupMappingRequest, GroupMapping};
@@ -10,9 +10,6 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
-use service::Auth;
-
-pub(super) use self::change::change;
 use gateway_web::{
     FormErrors, FormRejection, SignedIn,
     http::{
@@ -22,7 +19,9 @@ use gateway_web::{
     },
     page,
 };
+use service::Auth;
 
+pub(super) use self::change::change;
 use self::choices::Choices;
 use super::{
     organisation_field::{Matches, ancestors},
@@ -104,7 +103,7 @@ async fn show_form(
                 _ => Ok(Matches::default()),
             }
         },
-        Choices::read(gateway, person, &shown, target.stored.as_ref()),
+        Choices::read(gateway, person, &target.place.directory, &shown, target.stored.as_ref()),
     );
     let choices = match choices {
         Ok(choices) => choices,
@@ -121,7 +120,7 @@ async fn show_form(
 /// `GET /platform/directories/{id}/mappings/{mapping_id}?group_name=`: shows the form of a mapping, or with `new` one
 /// that has only this group.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the sign-in page without a session; 403 for everybody but the directory's managers.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,

@@ -1,4 +1,4 @@
-//! The field `organisation`, in which the platform owner types the name of any organisation.
+//! The field `organisation`, in which a person types the name of any organisation that they see.
 
 use api::organisation::v1::{ListOrganisationsRequest, Organisation};
 use gateway_web::{

@@ -39,6 +39,7 @@ impl Selection {
 pub(super) struct Provisioned {
     /// The path of the directory's page, with a slash at its end.
     path: String,
+    is_staff: bool,
     selection: Selection,
     groups: ListProvisionedGroupsResponse,
     /// The number of groups with the other filter.
@@ -79,6 +80,7 @@ impl Provisioned {
         )?;
         Ok(Self {
             path: place.path(""),
+            is_staff: place.is_staff(),
             selection,
             groups: groups.into_inner(),
             other_groups: other_groups.into_inner().total_size,

@@ -44,25 +44,41 @@ use crate::{
     tabs::Tabs,
 };
 
-/// The directory that a page is about, with the tabs of the platform.
+/// The directory that a page is about, with the tabs of the platform or of its root.
 pub(super) struct Place {
     pub tabs: Tabs,
     pub directory: Directory,
 }
 
 impl Place {
-    /// Reads a directory that is no draft. Only the platform owner may do this.
-    pub async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
-        let tabs = tabs(gateway, person, "directories").await?;
-        tabs.require_platform_owner()?;
+    /// Reads a directory. Only its managers may do this.
+    pub async fn find(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let request = GetDirectoryRequest { id: id.to_owned() };
         let found = gateway.directories(person.clone()).get_directory(request).await?;
         let directory = found.into_inner().directory.ok_or_else(Problem::internal)?;
-        if directory.is_draft {
+        let tabs = match directory.root_id.as_str() {
+            "" => tabs(gateway, person, "directories").await?,
+            root => Tabs::read(gateway, person, root, "settings").await?,
+        };
+        if tabs.is_platform {
+            tabs.require_platform_owner()?;
+        }
+        Ok(Self { tabs, directory: Directory { id: id.to_owned(), ..directory } })
+    }
+
+    /// Reads a directory that is no draft.
+    pub async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
+        let place = Self::find(gateway, person, id).await?;
+        if place.directory.is_draft {
             let detail = "The directory is a draft.";
             return Err(Problem::new(StatusCode::CONFLICT, Reason::DirectoryIsDraft, detail));
         }
-        Ok(Self { tabs, directory: Directory { id: id.to_owned(), ..directory } })
+        Ok(place)
+    }
+
+    /// Returns true if the person may open the pages of accounts. A root's own manager may not.
+    pub fn is_staff(&self) -> bool {
+        self.tabs.is_platform_owner
     }
 
     /// Returns the path of a page below the directory's.
@@ -118,7 +134,7 @@ impl Provisioning {
             scim.get_scim_status(of_status),
             service.list_group_mappings(of_mappings),
             DirectoryNotices::read(gateway, person, id),
-            Conflicts::first(gateway, person, id),
+            Conflicts::first(gateway, person, id, place.is_staff()),
             Provisioned::read(gateway, person, &place, selection),
         );
         let status = status?.into_inner();
@@ -187,7 +203,7 @@ pub(crate) fn roles_in_words(mapping: &GroupMapping) -> Vec<String> {
 /// `GET /platform/directories/{id}/provisioning?page_token=&undone=`: shows the state of a directory's provisioning.
 /// [`Selection`] has the other parameters.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the sign-in page without a session; 403 for everybody but the directory's managers.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,

@@ -1,4 +1,4 @@
-//! Vouching: the platform owner says that many accounts belong to a directory's people.
+//! Vouching: a manager says that many accounts belong to a directory's people.
 
 use api::identity::v1::{
     ListVouchableAccountsRequest, Vouch, VouchForAccountsRequest, VouchableAccount,
@@ -75,6 +75,10 @@ impl Vouching {
         translate(if self.shows_bound() { "vouching-bound" } else { "vouching" })
     }
 
+    fn page_of(&self, account: &str) -> String {
+        if self.place.is_staff() { format!("/platform/users/{account}") } else { String::new() }
+    }
+
     fn is_ticked(&self, row: &VouchableAccount) -> bool {
         self.kept.as_ref().map_or(row.is_suggested, |kept| kept.contains(&key(row)))
     }
@@ -85,10 +89,10 @@ fn key(row: &VouchableAccount) -> String {
     format!("{} {}", row.account.as_ref().map_or("", |account| &account.id), row.etag)
 }
 
-/// `GET /platform/directories/{id}/vouching?bound=&page_token=&vouched=&skipped=`: lists the accounts for which the
-/// platform owner can vouch. With `bound`, it also lists those that the directory has bound.
+/// `GET /platform/directories/{id}/vouching?bound=&page_token=&vouched=&skipped=`: lists the accounts for which a
+/// manager can vouch. With `bound`, it also lists those that the directory has bound.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+/// Errors: 303 to the sign-in page without a session; 403 for everybody but the directory's managers.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,

@@ -17,6 +17,7 @@ use gateway_web::{
     Form,
     form_rejection::show_again,
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
+    notice::notice,
     page, second_factor,
     session::{NewSession, Session},
 };
@@ -27,6 +28,8 @@ use crate::{directory, form_messages, social};
 
 /// The answer of a person who cannot prove that an account is theirs.
 const CANNOT_PROVE: &str = "cannot-prove";
+/// The answer of a person who leaves a root rather than let it manage their account.
+const LEAVE_ROOT: &str = "leave-root";
 
 /// The page that follows the answer [`CANNOT_PROVE`].
 #[derive(Template)]
@@ -97,6 +100,9 @@ async fn take_step(
                 let again = directory::starting_page(&question.return_to.next, false);
                 return Ok(page(StatusCode::OK, DecisionPending { again }));
             }
+            Ok(_) if form.text("answer") == LEAVE_ROOT => {
+                return Ok(notice(StatusCode::OK, "left-root", Some("/sign-in")));
+            }
             Ok(challenge) => question.challenge = challenge,
             // The form was sent twice, or another tab has gone on.
             Err(problem) if problem.reason() == Reason::ChallengeStepWrong => {
@@ -155,6 +161,8 @@ fn typed_answer(form: &Form) -> Option<Answer> {
         "phone" => Answer::Phone(form.text("phone").trim().to_owned()),
         "new-account" => Answer::NewAccount(true),
         CANNOT_PROVE => Answer::CannotProve(true),
+        "consent" => Answer::Consent(true),
+        LEAVE_ROOT => Answer::LeaveRoot(true),
         _ => return None,
     })
 }

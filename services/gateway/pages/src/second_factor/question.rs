@@ -100,6 +100,8 @@ impl Question {
             FactorStep::Code => "factor-code",
             FactorStep::Phone => "factor-phone",
             FactorStep::ConfirmPhone => "factor-confirm-phone",
+            FactorStep::Consent if self.challenge.proves_holder => "managed-account",
+            FactorStep::Consent => "managed-account.required",
             FactorStep::SetUp => match self.chosen() {
                 "passkey" => "factor-set-up-passkey",
                 "app" => "factor-set-up-app",

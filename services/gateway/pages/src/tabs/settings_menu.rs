@@ -36,9 +36,14 @@ impl Tabs {
         // Only roots have roles of their own.
         let manages_roles = is_tenant && self.organisation.root && self.may(RolesManage);
         let pages = [
-            ("", "settings-general", is_tenant),
+            (
+                "",
+                "settings-general",
+                is_tenant && (may_update || !self.organisation.may_manage_sso),
+            ),
             ("/invitations", "settings-rules", is_tenant && may_update),
             ("/sign-in", "settings-sign-in", may_update),
+            ("/sso", "own-sso", self.organisation.may_manage_sso),
             ("/look", "settings-look", may_update),
             ("/help", "settings-help", may_update),
             ("/attributes", "attributes", is_tenant && may_update),

@@ -27,6 +27,8 @@ answering!(DirectoryService as services {
     };
     activate_directory(ActivateDirectoryRequest) -> ActivateDirectoryResponse =
         ActivateDirectoryResponse { directory: services.directory() };
+    verify_directory_domain(VerifyDirectoryDomainRequest) -> VerifyDirectoryDomainResponse =
+        VerifyDirectoryDomainResponse { directory: services.directory() };
     list_directory_conflicts(ListDirectoryConflictsRequest) -> ListDirectoryConflictsResponse =
         services.0.lock().unwrap().conflicts.clone();
     resolve_directory_conflict(ResolveDirectoryConflictRequest) -> ResolveDirectoryConflictResponse =

@@ -201,6 +201,7 @@ impl InvitationService for FakeServices {
             inviter_display_name: link.inviter.to_owned(),
             family_name: String::new(),
             given_name: String::new(),
+            root_id: String::new(),
         }))
     }
 }

@@ -16,6 +16,10 @@ fn link() -> Option<JoinLink> {
 }
 
 answering!(JoinLinkService as services {
+    get_directory_joining(GetDirectoryJoiningRequest) -> GetDirectoryJoiningResponse =
+        GetDirectoryJoiningResponse { joining: Some(DirectoryJoining::default()) };
+    set_directory_joining(SetDirectoryJoiningRequest) -> SetDirectoryJoiningResponse =
+        SetDirectoryJoiningResponse { joining: Some(DirectoryJoining::default()) };
     create_join_link(CreateJoinLinkRequest) -> CreateJoinLinkResponse = CreateJoinLinkResponse { join_link: link() };
     get_join_link(GetJoinLinkRequest) -> GetJoinLinkResponse = GetJoinLinkResponse { join_link: link() };
     list_join_links(ListJoinLinksRequest) -> ListJoinLinksResponse = Default::default();

@@ -199,6 +199,7 @@ answering!(OrganisationService as services {
 });
 
 answering!(MembershipService as services {
+    count_members_at_domains(CountMembersAtDomainsRequest) -> CountMembersAtDomainsResponse = Default::default();
     create_membership(CreateMembershipRequest) -> CreateMembershipResponse =
         CreateMembershipResponse { membership: membership() };
     get_membership(GetMembershipRequest) -> GetMembershipResponse =

@@ -9,8 +9,10 @@ use sea_orm::{
 };
 
 use super::{
-    Challenge, PHONE_REQUIRED, Policy, mfa_codes_and_lockout, passkey_enrolment, sso::holder_proof,
-    unverified_addresses, view::describe,
+    Challenge, PHONE_REQUIRED, Policy, mfa_codes_and_lockout, passkey_enrolment,
+    sso::{consent, holder_proof},
+    unverified_addresses,
+    view::describe,
 };
 use crate::{
     Identity,
@@ -57,6 +59,10 @@ pub(crate) async fn answer_challenge(
         }
     };
     let (Some(name), Some(answer)) = (name, answer) else { return Err(Error::Invalid(fields)) };
+    if answer == Answer::LeaveRoot(true) {
+        consent::leave_root(identity, &token).await?;
+        return Ok(AnswerFactorChallengeResponse::default());
+    }
 
     let (tx, mut challenge) = match &answer {
         Answer::Passkey(credential) if is_anonymous(identity, &token).await? => {
@@ -132,6 +138,10 @@ async fn apply(
         }
         (Step::Holder, Answer::CannotProve(true)) => {
             holder_proof::give_up(identity, tx, challenge).await?;
+        }
+        (Step::Consent, Answer::Consent(true)) => {
+            challenge.progress.federated_login.as_mut().ok_or(Error::StepWrong)?.needs_consent =
+                false;
         }
         (step @ (Step::Code(_) | Step::ConfirmPhone | Step::Strong), Answer::Code(code)) => {
             let Some(method) =

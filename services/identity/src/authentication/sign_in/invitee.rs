@@ -52,10 +52,12 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
         InvitationState::Pending if !invitation.obstacle.is_empty() => Err(Error::LinkRevoked),
         InvitationState::Pending => {
             let id = parse_id(&invitation.invitee_id).map_err(|_| Error::LinkInvalid)?;
-            let wants_directory =
-                Policy::require(answer.sign_in_policy)?.refuses_password_accounts();
             let policy =
                 Policy::fetch(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
+            // The address may be at the directory of another root, which does not count here.
+            let wants_directory = Policy::require(answer.sign_in_policy)?
+                .refuses_password_accounts()
+                && policy.requires_sso;
             Ok(Invitee {
                 id,
                 link_token,

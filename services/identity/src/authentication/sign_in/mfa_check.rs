@@ -5,7 +5,7 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, ChallengeProgress, Policy, grounds, unverified_addresses};
+use super::{Challenge, ChallengeProgress, Policy, grounds, sso::consent, unverified_addresses};
 use crate::{
     Identity,
     authentication::{
@@ -80,7 +80,14 @@ pub(crate) async fn authenticate(
     mut challenge: Challenge,
 ) -> Result<Authenticated, Error> {
     if challenge.row.session_id.is_none() {
-        grounds::require_way_in(&tx, &challenge).await?;
+        match grounds::require_way_in(&tx, &challenge).await {
+            Err(Error::DirectoryRequired)
+                if consent::may_leave_instead(&tx, &challenge).await? =>
+            {
+                challenge.progress.may_only_leave = true;
+            }
+            outcome => outcome?,
+        }
     }
     if challenge.step(identity) != Step::Done {
         challenge.save(&tx).await?;

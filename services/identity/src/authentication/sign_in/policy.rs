@@ -3,12 +3,13 @@ use api::organisation::v1::{
     membership_service_client::MembershipServiceClient,
 };
 use kernel::{Malformed, Strength, Uuid};
+use sea_orm::EntityTrait as _;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     Identity,
     authentication::sessions::methods::{Method, Methods},
-    entity::user,
+    entity::{directory, user},
     error::Error,
 };
 
@@ -43,7 +44,24 @@ impl Policy {
         user: Uuid,
         joining: Option<Uuid>,
     ) -> Result<Self, Error> {
-        Self::fetch_proto(identity, user, joining).await.map(Self::from)
+        let mut policy = Self::from(Self::fetch_proto(identity, user, joining).await?);
+        // Only its own root can send people to a root's directory.
+        if policy.requires_sso
+            && let database = identity.database.read()
+            && let Some(account) = user::Entity::find_by_id(user).one(database).await?
+            && let Some((_, Some(root))) =
+                directory::owner_of_domain(database, account.domain()).await?
+        {
+            let request = GetSignInPolicyRequest {
+                user_id: user.to_string(),
+                organisation_id: api::optional_id(joining),
+                only_root_id: root.to_string(),
+                ..Default::default()
+            };
+            let of_root = Self::fetch_with_origins(identity, request).await?.sign_in_policy;
+            policy.requires_sso = Self::require(of_root)?.refuses_password_accounts();
+        }
+        Ok(policy)
     }
 
     /// Returns the policy of a person as the organisation service sends it.

@@ -54,7 +54,10 @@ pub(crate) struct ChallengeProgress {
     /// The sign-in at a directory with which the challenge began. The account is linked once the challenge has passed.
     #[serde(rename = "arrival")]
     pub federated_login: Option<FederatedLogin>,
-    /// Likewise for a social provider.
+    /// True if a root requires SSO of a person who has come their own way. Such a challenge never passes.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub may_only_leave: bool,
+    /// The sign-in at a social provider with which the challenge began.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub social_login: Option<SocialLogin>,
     /// Set for every SSO sign-in, and for an enrolment through a social provider.
@@ -122,6 +125,8 @@ impl ChallengeProgress {
                 .as_ref()
                 .is_some_and(|login| login.needs_proof)
                 && ![Method::Password, Method::Passkey, Method::Social].into_iter().any(has),
+            lacks_consent: self.may_only_leave
+                || self.federated_login.as_ref().is_some_and(|login| login.needs_consent),
             needs_mailbox: user.is_email_unverified && !self.is_link_emailed
                 || needs_factor && !user.has_strong_factor(),
             has_password: user.has_password,

@@ -26,7 +26,10 @@ pub(super) async fn remember(
     user_id: Uuid,
     proof: &Proof,
 ) -> Result<String, DbErr> {
-    let strength = proof.methods().clone().for_applications().strength();
+    let mut methods = proof.methods().clone().for_applications();
+    // A provider names its factor at each sign-in, and its word may count for less by then.
+    methods.remove(Method::DirectoryFactor);
+    let strength = methods.strength();
     if strength == Strength::Password {
         return Ok(String::new());
     }

@@ -4,7 +4,11 @@ use api::{
 };
 use kernel::Strength;
 
-use super::{Challenge, Policy, mfa_codes_and_lockout, sso::holder_proof, unverified_addresses};
+use super::{
+    Challenge, Policy, mfa_codes_and_lockout,
+    sso::{consent, holder_proof},
+    unverified_addresses,
+};
 use crate::{
     Identity,
     authentication::authenticators::{recovery_codes, totp},
@@ -74,6 +78,7 @@ pub(super) async fn describe(
             kinds.extend(factors.iter().filter_map(factor::Model::api_kind));
             kinds.retain(|kind| *kind == FactorKind::Passkey);
         }
+        Step::Consent => consent::describe(identity, challenge, &mut answer).await?,
         Step::SetUp if progress.is_passwordless => kinds.push(FactorKind::Passkey),
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
@@ -103,7 +108,7 @@ async fn fetch_demands(
     challenge: &Challenge,
     step: Step,
 ) -> Option<GetSignInPolicyResponse> {
-    if matches!(step, Step::Holder | Step::Password | Step::Done) {
+    if matches!(step, Step::Holder | Step::Password | Step::Consent | Step::Done) {
         return None;
     }
     let request = GetSignInPolicyRequest {
@@ -122,7 +127,7 @@ fn demanded_by(
 ) -> Option<String> {
     let needed = match (challenge.progress.goal, step) {
         (Goal::Confirm | Goal::AddFactor | Goal::ChangePhone, _) => return None,
-        (_, Step::Holder | Step::Password | Step::Done) => return None,
+        (_, Step::Holder | Step::Password | Step::Consent | Step::Done) => return None,
         (_, Step::Phone | Step::ConfirmPhone) => None,
         (_, Step::Code(_)) => Some(Strength::Code),
         (_, Step::Strong | Step::SetUp) => Some(Strength::Strong),
@@ -143,6 +148,7 @@ impl From<Step> for FactorStep {
             Step::Phone => Self::Phone,
             Step::ConfirmPhone => Self::ConfirmPhone,
             Step::SetUp => Self::SetUp,
+            Step::Consent => Self::Consent,
             Step::Done => Self::Done,
         }
     }

@@ -12,6 +12,7 @@ use tonic::Code;
 use super::{client_query::ClientQuery, listed_apis::Target, terms::GrantTerms};
 use crate::{
     Identity,
+    accounts::users::organisation_path,
     authentication::sign_in::Policy,
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
@@ -129,16 +130,22 @@ pub(crate) async fn find_registering(identity: &Identity, id: Uuid) -> Result<Ap
 }
 
 /// Returns true if people of a directory may create an account for an application.
+///
+/// With `registration = directory`, a root's own directory counts only for the applications in that root.
 pub(crate) async fn registers_directory_people(
     identity: &Identity,
     id: Uuid,
+    root: Option<Uuid>,
 ) -> Result<bool, Error> {
-    let client =
-        find(identity, GetClientRequest { client_id: id.to_string(), ..Default::default() })
-            .await?;
-    Ok(client.is_some_and(|it| {
-        it.has_registration() || it.application.registration() == ApplicationRegistration::Directory
-    }))
+    let request = GetClientRequest { client_id: id.to_string(), ..Default::default() };
+    let Some(client) = find(identity, request).await? else { return Ok(false) };
+    if client.application.registration() != ApplicationRegistration::Directory {
+        return Ok(client.has_registration());
+    }
+    let Some(root) = root else { return Ok(true) };
+    let place = parse_id(&client.application.organisation_id).unwrap_or_default();
+    Ok(!place.is_nil()
+        && organisation_path(identity, place).await?.ids.first() == Some(&root.to_string()))
 }
 
 /// Returns true for the redirect URL that every sign-in by the device grant has.

@@ -1,4 +1,4 @@
-//! A vouch is the platform owner's word that an account belongs to a person of a directory. It is a decided conflict.
+//! A vouch is a manager's word that an account belongs to a person of a directory. It is a decided conflict.
 //!
 //! A vouch names one sign-in or SCIM user. If nobody wants the account yet, it names the account's address instead.
 //! The first binding uses a vouch up.
@@ -6,7 +6,9 @@
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::{Connection, Transaction};
 use kernel::{Clock, Duration, Time};
-use sea_orm::{ExprTrait as _, IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
+use sea_orm::{
+    Condition, ExprTrait as _, IntoActiveModel as _, QueryOrder as _, entity::prelude::*,
+};
 
 use super::{Claimant, Column, Entity, Model};
 use crate::entity::{
@@ -39,7 +41,7 @@ pub(crate) fn valid(directory: Uuid, now: Time) -> Select<Entity> {
         .filter(Column::AttemptedAt.gt(now - VOUCH_LIFETIME))
 }
 
-/// Returns the account for which the platform owner has vouched that it is this person's.
+/// Returns the account for which a manager has vouched that it is this person's.
 pub(crate) async fn find_account(
     connection: &Connection,
     claimant: &Claimant,
@@ -82,18 +84,33 @@ pub(crate) async fn is_for_person(
     Ok(own.filter(Column::AccountId.eq(account)).one(connection).await?.is_some())
 }
 
-/// Stores a vouch, in place of the conflict with the same hash.
+/// Returns true if the directory's root has vouched for an account.
+pub(crate) async fn is_by_customer(
+    connection: &Connection,
+    directory: Uuid,
+    account: Uuid,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let vouches = valid(directory, now).filter(Column::AccountId.eq(account));
+    vouches.filter(Column::IsByCustomer.eq(true)).exists(connection).await
+}
+
+/// Stores a vouch, in place of the conflict with the same hash. One by staff also replaces those of a root.
 pub(crate) async fn store(
     tx: &Transaction,
     clock: &Clock,
     directory_id: Uuid,
     account_id: Uuid,
     claimant_hash: Vec<u8>,
+    is_by_customer: bool,
 ) -> Result<(), DbErr> {
+    let replaced = Condition::any()
+        .add(Column::ClaimantHash.eq(claimant_hash.clone()))
+        .add_option((!is_by_customer).then(|| Column::IsByCustomer.eq(true)));
     // An update would fire the trigger `replace_external_id`, with which 0.6.0 follows a decision.
     Entity::delete_many()
         .filter(Column::DirectoryId.eq(directory_id))
-        .filter(Column::ClaimantHash.eq(claimant_hash.clone()))
+        .filter(replaced)
         .filter(Column::AccountId.eq(account_id))
         .exec(&**tx)
         .await?;
@@ -112,6 +129,7 @@ pub(crate) async fn store(
         own_account_id: None,
         is_same_person: Some(true),
         attempted_at: clock.now(),
+        is_by_customer,
     };
     Entity::insert(vouch.into_active_model()).exec_without_returning(&**tx).await.map(drop)
 }

@@ -38,6 +38,11 @@ impl user::Model {
         self.subject().filter(|_| self.directory_id == Some(directory))
     }
 
+    /// Returns true if the account signs in at this directory, or that provisions it.
+    pub(crate) fn is_bound_to(&self, directory: Uuid) -> bool {
+        [self.directory_id, self.provisioned_by].contains(&Some(directory))
+    }
+
     /// Returns true if an active user of this directory is bound to the account.
     pub(crate) fn is_active_at(&self, directory: Uuid) -> bool {
         self.provisioned_by == Some(directory) && !self.has_cause(Cause::Directory)

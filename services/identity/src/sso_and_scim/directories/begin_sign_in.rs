@@ -6,7 +6,7 @@ use kernel::{EmailAddress, Fields, Malformed, parse_id};
 use service::Caller;
 
 use super::{
-    find_by_id, find_for_owner,
+    find_by_id,
     pending_authorisation::{AuthorisationRequest, PendingAuthorisation},
     provider::round_trip::{self, Redirect},
     saml_provider,
@@ -21,12 +21,14 @@ use crate::{
     error::Error,
     foundation::{
         device::Device,
+        directory_managers::find_managed,
         links::parse_token,
         rate_limits::{
             PORTAL_SIGN_INS, SSO_SIGN_INS,
             lockout_duration::{Backoff, count_anonymous},
         },
     },
+    sso_and_scim::domain_proofs,
 };
 
 /// Returns the URL at which a person signs in at the identity provider of their address's domain.
@@ -77,8 +79,10 @@ pub(crate) async fn begin_sign_in(
         }
         Person::TrialDirectoryId(id) => {
             let caller = caller.ok_or(Error::TokenInvalid)?;
-            Fields::only("trial_directory_id", parse_id(&id))?;
-            let row = find_for_owner(identity, &caller, &id).await?;
+            let id = Fields::only("trial_directory_id", parse_id(&id))?;
+            let (row, manager) = find_managed(identity, &caller, id).await?;
+            manager.take_step(identity, &row).await?;
+            domain_proofs::require_all(identity.database.read(), &row).await?;
             pending.trial_session = Some(own_session(&caller)?);
             pending.prompt_login = true;
             return redirect(identity, &row, pending, "", browser_token).await;
@@ -125,6 +129,10 @@ async fn redirect(
     login_hint: &str,
     browser_token: String,
 ) -> Result<BeginDirectorySignInResponse, Error> {
+    // Staff try a repair before they switch the directory on again.
+    if row.is_off && pending.trial_session.is_none() {
+        return Err(Error::DirectoryOff);
+    }
     let Redirect { url, browser_token } = if row.is_saml {
         let url = saml_provider::sign_in_url(identity, row, &pending, login_hint);
         round_trip::leave(identity, row.into(), pending, url, browser_token).await?

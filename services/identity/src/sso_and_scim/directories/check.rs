@@ -1,16 +1,18 @@
 use api::identity::v1::{CheckDirectoryRequest, CheckDirectoryResponse};
+use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::{find_for_owner, findings};
-use crate::{Identity, error::Error};
+use super::findings;
+use crate::{Identity, error::Error, foundation::directory_managers::find_managed};
 
-/// Tests a directory for the platform owner. It changes nothing.
+/// Tests a directory for a manager. It changes nothing.
 pub(crate) async fn check(
     identity: &Identity,
     caller: &Caller,
     request: CheckDirectoryRequest,
 ) -> Result<CheckDirectoryResponse, Error> {
     let CheckDirectoryRequest { id } = request;
-    let row = find_for_owner(identity, caller, &id).await?;
+    let (row, manager) = find_managed(identity, caller, Fields::only("id", parse_id(&id))?).await?;
+    manager.take_step(identity, &row).await?;
     Ok(CheckDirectoryResponse { findings: findings::examine(identity, &row).await })
 }

@@ -14,7 +14,7 @@ use crate::{
 /// Directories that `usher doctor` tests: first those whose secret needs renewal, then the latest failures.
 const MAX_EXAMINED: u64 = 100;
 
-/// Tests the active directories at the same time, for `usher doctor`. Returns the name and the findings of each.
+/// Tests the platform's active directories at the same time, for `usher doctor`. Returns the name and the findings of each.
 ///
 /// The service need not run, but its tables must have the present format. It changes nothing.
 pub async fn check_all_directories(
@@ -23,7 +23,7 @@ pub async fn check_all_directories(
     let identity = Identity::open(infra, infra.database(NAME).await?)?;
     let database = identity.database.read();
     let urgent_first = directory::Entity::find()
-        .filter(Column::DraftDomains.eq(""))
+        .filter(directory::is_watched())
         .order_by_desc(Column::IsSecretRefused)
         .order_by_desc(secret_health::expiring(identity.clock.now()))
         .order_by_with_nulls(Column::LastFailureAt, Order::Desc, NullOrdering::Last)
@@ -34,7 +34,7 @@ pub async fn check_all_directories(
         (row.display_name.clone(), findings::examine(&identity, row).await)
     };
     let mut results = join_all(rows.iter().map(check)).await;
-    let untested = directory::active().count(database).await?.saturating_sub(MAX_EXAMINED);
+    let untested = directory::watched().count(database).await?.saturating_sub(MAX_EXAMINED);
     if untested > 0 {
         let hint = "the log names those that fail their health check; test one on its page";
         let finding = findings::warning("provider", "not tested", hint);

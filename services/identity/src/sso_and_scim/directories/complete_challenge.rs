@@ -7,7 +7,7 @@ use crate::{
     entity::directory,
     error::Error,
     foundation::device::Device,
-    sso_and_scim::scim_provisioning::waiting_users,
+    sso_and_scim::{arrival, scim_provisioning::waiting_users},
 };
 
 /// [Ends a challenge](completion::end). If it has proved the holder of an account, their waiting SCIM user is bound
@@ -30,5 +30,10 @@ pub(crate) async fn complete_challenge(
         waiting_users::bind_for_holder(identity, row.id, user, account.id).await;
         found = Challenge::find(identity, &request.challenge_token).await?;
     }
-    completion::end(identity, device, request, found).await
+    let login = found.progress.federated_login.clone();
+    let completed = completion::end(identity, device, request, found).await?;
+    if let Some(login) = login {
+        arrival::complete(identity, &login, completed.tokens.as_ref()).await;
+    }
+    Ok(completed)
 }

@@ -6,7 +6,7 @@ use db::{
     Transaction,
     migration::{Feature, is_blocked},
 };
-use kernel::{Fields, Malformed, Mask, parse_key};
+use kernel::{Fields, Malformed, Mask, Uuid, parse_id, parse_key};
 use sea_orm::{
     ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
     sea_query::{LockType, OnConflict},
@@ -14,19 +14,23 @@ use sea_orm::{
 use service::Caller;
 
 use super::{
-    MAX_DIRECTORIES, describe, index, publish_change,
+    MAX_DIRECTORIES, index, publish_change,
     saml_provider::metadata::Metadata,
-    settings::{Settings, parse_issuer},
+    settings::{Settings, parse_own_issuer, reject_staff_fields},
+    show,
 };
 use crate::{
     Identity,
     entity::{directory, resource_key, user},
     error::Error,
     foundation::{
+        directory_managers::{Manager, may_manage_sso},
         idempotency::request_key,
-        permissions::{require_operator, require_owner},
     },
 };
+
+/// Directories and drafts that one root manages itself.
+const MAX_DIRECTORIES_OF_ROOT: u64 = 5;
 
 /// Creates a directory. Only the operator may do this, because it can take the invitations at its domains.
 ///
@@ -40,8 +44,12 @@ pub(crate) async fn create(
     let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
     let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
-    require_operator(identity, caller).await?;
-    let settings = parse(identity, &directory.unwrap_or_default(), fields).await?;
+    let manager = Manager::or_provisioning(identity, caller, None).await?;
+    let wanted = directory.unwrap_or_default();
+    if !wanted.root_id.is_empty() {
+        fields.reject("directory.root_id", "only a draft can have it");
+    }
+    let settings = parse(identity, manager, None, &wanted, fields).await?;
     if settings.row.lacks_metadata() {
         let expected = Malformed("a URL or saml_metadata, except in a draft");
         return Err(Fields::rejected("directory.saml_metadata_url", expected).into());
@@ -53,11 +61,11 @@ pub(crate) async fn create(
     }
     insert(&tx, &settings, resource_key.as_deref()).await?;
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;
-    let directory = Some(describe(identity, settings.row, settings.domains));
+    let directory = Some(show(identity, &tx, settings.row).await?);
     Ok(key.commit(tx, CreateDirectoryResponse { directory }).await?)
 }
 
-/// Creates a draft. Only the platform owner may do this.
+/// Creates a draft, for the platform or for a root. Needs a manager.
 pub(crate) async fn create_draft(
     identity: &Identity,
     caller: &Caller,
@@ -66,8 +74,15 @@ pub(crate) async fn create_draft(
     let mut fields = Fields::default();
     let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let CreateDirectoryDraftRequest { directory, request_id: _ } = request;
-    require_owner(identity, caller).await?;
-    let mut settings = parse(identity, &directory.unwrap_or_default(), fields).await?;
+    let wanted = directory.unwrap_or_default();
+    let root = fields.read_optional("directory.root_id", &wanted.root_id, parse_id).flatten();
+    let manager = Manager::of(identity, caller, root).await?;
+    if let (Manager::Staff, Some(root)) = (manager, root)
+        && !may_manage_sso(identity, caller, root).await?
+    {
+        fields.reject("directory.root_id", Malformed("a root with allows_own_sso"));
+    }
+    let mut settings = parse(identity, manager, root, &wanted, fields).await?;
     settings.row.draft_domains = settings.domains.join(" ");
 
     let tx = identity.database.begin().await?;
@@ -75,36 +90,48 @@ pub(crate) async fn create_draft(
         return Ok(first);
     }
     insert(&tx, &settings, None).await?;
-    let directory = Some(describe(identity, settings.row, settings.domains));
+    let directory = Some(show(identity, &tx, settings.row).await?);
     Ok(key.commit(tx, CreateDirectoryDraftResponse { directory }).await?)
 }
 
 async fn parse(
     identity: &Identity,
+    manager: Manager,
+    root_id: Option<Uuid>,
     wanted: &Directory,
     mut fields: Fields,
 ) -> Result<Settings, Error> {
-    let id = identity.clock.new_id();
+    let mut row = directory::Model {
+        id: identity.clock.new_id(),
+        version: 1,
+        root_id,
+        refuses_address_subjects: true,
+        is_saml: wanted.is_saml(),
+        created_at: identity.clock.now(),
+        ..Default::default()
+    };
+    manager.take_step(identity, &row).await?;
+    let mut names = Directory::CHANGEABLE.to_vec();
     let issuer = match (wanted.is_saml(), wanted.issuer.trim()) {
-        (false, issuer) => parse_issuer(identity, issuer),
-        (true, "") => Ok(id.to_string()),
+        // A root proves its domains first, and its provider needs the draft's redirect URL.
+        (false, "") if root_id.is_some() => {
+            names.retain(|name| !["client_id", "client_secret"].contains(name));
+            Ok(String::new())
+        }
+        (false, issuer) => parse_own_issuer(identity, &row, issuer),
+        (true, "") => Ok(String::new()),
         (true, _) => Err(Malformed("no value, because SAML metadata names the issuer")),
     };
     if DirectoryProtocol::try_from(wanted.protocol).is_err() {
         fields.reject("directory.protocol", Malformed("openid_connect or saml"));
     }
-    let row = directory::Model {
-        id,
-        version: 1,
-        refuses_address_subjects: true,
-        is_saml: wanted.is_saml(),
-        issuer: fields.read("directory.issuer", issuer).unwrap_or_default(),
-        created_at: identity.clock.now(),
-        ..Default::default()
-    };
+    row.set_issuer(fields.read("directory.issuer", issuer).unwrap_or_default());
     let mut settings = Settings { row, domains: Vec::new() };
-    let mask = Mask::of(&Directory::CHANGEABLE);
+    let mask = Mask::of(&names);
     settings.apply(identity, wanted, &mask, &mut fields)?;
+    if manager == Manager::Customer {
+        reject_staff_fields(&directory::Model::default(), &settings.row, &mut fields);
+    }
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
@@ -115,21 +142,28 @@ async fn parse(
 }
 
 async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Result<(), Error> {
-    if settings.row.is_saml && is_blocked(tx, Feature::Saml).await? {
+    if settings.row.is_saml && is_blocked(tx, Feature::Saml).await?
+        || settings.row.root_id.is_some() && is_blocked(tx, Feature::CustomerSso).await?
+    {
         return Err(Error::UpgradeInProgress);
     }
-    // There is one owner, so this lock lets one call count at a time.
+    // There is one first owner, so this lock lets one call count at a time.
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
     owner.lock(LockType::Update).one(&**tx).await?;
     resource_key::claim(tx, resource_key::DIRECTORY, key, settings.row.id).await?;
     if directory::Entity::find().count(&**tx).await? >= MAX_DIRECTORIES {
         return Err(Error::TooManyDirectories);
     }
-    let taken = OnConflict::column(directory::Column::Issuer).do_nothing().to_owned();
+    if let Some(root) = settings.row.root_id
+        && directory::of_root(root).count(&**tx).await? >= MAX_DIRECTORIES_OF_ROOT
+    {
+        return Err(Error::TooManyDirectories);
+    }
+    let taken = OnConflict::column(directory::Column::UniqueIssuer).do_nothing().to_owned();
     let insert =
         directory::Entity::insert(settings.row.clone().into_active_model()).on_conflict(taken);
     if insert.exec_without_returning(&**tx).await? == 0 {
-        let has_issuer = directory::Column::Issuer.eq(&settings.row.issuer);
+        let has_issuer = directory::Column::UniqueIssuer.eq(settings.row.issuer());
         let existing = directory::Entity::find().filter(has_issuer).one(&**tx).await?;
         return Err(Error::DirectoryExists(existing.map(|it| it.id)));
     }

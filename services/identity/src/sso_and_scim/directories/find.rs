@@ -8,7 +8,7 @@ use crate::{Identity, entity::directory, error::Error};
 const OFFERS: &str = "SELECT id, display_name, preset FROM social_providers WHERE NOT is_draft \
     UNION ALL SELECT NULL, NULL, NULL WHERE EXISTS (SELECT 1 FROM directory_domains) ORDER BY 1";
 
-/// Finds the directory for the domain of an address, or else the social providers.
+/// Finds the directory for the domain of an address, and the social providers unless that is the platform's.
 ///
 /// Anybody may ask, so the answer does not depend on accounts.
 pub(crate) async fn find(
@@ -17,16 +17,17 @@ pub(crate) async fn find(
 ) -> Result<FindDirectoryResponse, Error> {
     let FindDirectoryRequest { email } = request;
     let database = identity.database.read();
-    if let Ok(email) = EmailAddress::parse(&email)
-        && let Some(found) = directory::of_address(database, &email).await?
-    {
-        return Ok(FindDirectoryResponse {
-            display_name: found.display_name,
-            has_directories: true,
-            social_providers: Vec::new(),
-        });
-    }
     let mut found = FindDirectoryResponse::default();
+    if let Ok(email) = EmailAddress::parse(&email)
+        && let Some(row) = directory::of_address(database, &email).await?
+    {
+        found.display_name = row.display_name;
+        found.has_directories = true;
+        found.root_id = api::optional_id(row.root_id);
+        if row.root_id.is_none() {
+            return Ok(found);
+        }
+    }
     let offers = Statement::from_string(database.get_database_backend(), OFFERS);
     for row in database.query_all_raw(offers).await? {
         match row.try_get_by_index::<Option<Uuid>>(0)? {

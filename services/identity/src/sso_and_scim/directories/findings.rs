@@ -47,6 +47,13 @@ pub(crate) async fn examine_client(
 }
 
 async fn sign_in(identity: &Identity, client: Client<'_>) -> Vec<DirectoryFinding> {
+    if client.issuer.is_empty() {
+        return vec![bad(
+            "provider",
+            "the draft has no provider yet",
+            "enter its issuer and client",
+        )];
+    }
     let provider = match Provider::rediscover(identity, client).await {
         Ok(provider) => provider,
         Err(failure) if failure.reason.starts_with(NO_SIGN_IN) => {
@@ -77,7 +84,7 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
     if !row.trial_failure.is_empty() {
         return failed_trial(&row.trial_failure);
     }
-    let kind = IssuerKind::of(&row.issuer).unwrap_or(IssuerKind::Standard);
+    let kind = IssuerKind::of(row.issuer()).unwrap_or(IssuerKind::Standard);
     let claim = kind.address_claim();
     let failure = row.last_failure_at.map(|at| {
         format!(
@@ -95,7 +102,7 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
             "make a trial sign-in on the directory's page",
         ),
         Some(true) => good("claims", format!("the last token had {claim}{failure}")),
-        Some(false) if row.issuer.trim_end_matches('/').ends_with("/adfs") => warning(
+        Some(false) if row.issuer().trim_end_matches('/').ends_with("/adfs") => warning(
             "claims",
             format!("AD FS verifies no address{failure}"),
             "people link through an invitation, or from their account's page",
@@ -116,7 +123,7 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
 }
 
 pub(super) fn address_hint(row: &directory::Model) -> &'static str {
-    match IssuerKind::of(&row.issuer) {
+    match IssuerKind::of(row.issuer()) {
         _ if row.is_saml => "let the identity provider send one address in the attribute email",
         Ok(IssuerKind::Entra) => {
             "add the optional claims email and xms_edov to the ID token of the app registration"
@@ -131,7 +138,7 @@ pub(crate) fn failed_trial(reason: &str) -> DirectoryFinding {
 }
 
 pub(super) fn missing_amr(row: &directory::Model) -> DirectoryFinding {
-    let hint = match IssuerKind::of(&row.issuer) {
+    let hint = match IssuerKind::of(row.issuer()) {
         Ok(IssuerKind::Entra) => {
             "add the optional claim amr to the ID token of the app registration"
         }

@@ -1,6 +1,6 @@
 use api::identity::v1::{
-    CreateSessionResponse, DirectoryFailure::AccountUnusable, FinishDirectorySignInRequest,
-    FinishDirectorySignInResponse, SignInOutcome,
+    CreateSessionResponse, DirectoryFailure, DirectoryFailure::AccountUnusable,
+    FinishDirectorySignInRequest, FinishDirectorySignInResponse, SignInOutcome,
 };
 use sea_orm::EntityTrait as _;
 
@@ -22,7 +22,7 @@ use crate::{
     authentication::{
         sessions::{lifetimes::SSO_SESSION_LIFETIME, methods::Method},
         sign_in::{
-            self, Challenge, ChallengeProgress, EnrolmentLink, UpstreamSession,
+            self, Challenge, ChallengeProgress, EnrolmentLink, Policy, UpstreamSession,
             new_session::admit,
             remembered_browsers,
             sso::linking::{FederatedLogin, or_invited_name},
@@ -32,7 +32,7 @@ use crate::{
     entity::{directory, directory_binding, directory_conflict, former_address, user},
     error::Error,
     foundation::{bindings::Candidate, device::Device},
-    sso_and_scim::scim_provisioning::waiting_users,
+    sso_and_scim::{arrival, scim_provisioning::waiting_users},
 };
 
 /// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.
@@ -148,9 +148,33 @@ async fn sign_in(
     if let Some(email) = claims.verified_email() {
         waiting_users::match_address(identity, row.id, email.as_str()).await?;
     }
+    if arrival::is_deactivated(identity, row, &claims.subject, claims.verified_email()).await? {
+        return Ok(Err(Failure::new(AccountUnusable, "SCIM has deactivated the person")));
+    }
+    let mut found = sign_in_account::find_account(identity, row, pending, &claims).await?;
+    // A refused person gets no invitation, nor does an account whose holder has not agreed yet.
+    let is_admitted = match &found {
+        Ok(matched) => !matched.needs_proof && pending.session.is_none(),
+        Err(failure) => failure.cause == DirectoryFailure::NoAccount,
+    };
+    let mut joining = None;
+    if is_admitted {
+        joining = arrival::offer(
+            identity,
+            row,
+            &claims.subject,
+            claims.verified_email(),
+            &pending.locale,
+        )
+        .await?;
+    }
+    if joining.is_some() {
+        // The invitation may have made the account.
+        found = sign_in_account::find_account(identity, row, pending, &claims).await?;
+    }
     let AccountMatch {
         mut account,
-        policy,
+        mut policy,
         vouched_email,
         has_link,
         needs_proof,
@@ -158,12 +182,19 @@ async fn sign_in(
         invited_phone,
         invited_name,
         signed_up_with,
-    } = match sign_in_account::find_account(identity, row, pending, &claims).await? {
+        is_shared,
+    } = match found {
         Ok(matched) => matched,
         Err(failure) => return Ok(Err(failure)),
     };
+    if let Some((account, organisation)) = account.as_ref().zip(joining) {
+        policy = policy.and(Policy::fetch(identity, account.id, Some(organisation)).await?);
+    }
+    let is_unbound =
+        row.root_id.is_some() && account.as_ref().is_some_and(|it| !it.is_bound_to(row.id));
+    let needs_consent = is_unbound && (needs_proof || pending.session.is_some());
     if let (Some(user), Some(id), false) =
-        (waiting_user, account.as_ref().map(|account| account.id), needs_proof)
+        (waiting_user, account.as_ref().map(|account| account.id), needs_proof || needs_consent)
     {
         waiting_users::bind_for_holder(identity, row.id, user, id).await;
         // The binding may have changed the account's address.
@@ -197,17 +228,20 @@ async fn sign_in(
     };
     progress.methods.add(Method::Directory);
     // The factor of a stranger at the directory must not replace the account's own at the first meeting.
-    if claims.has_mfa && row.trusts_mfa && (was_linked || !user.has_strong_factor()) {
+    // Nor may one root's word satisfy another's demand for MFA.
+    if claims.has_mfa && row.trusts_mfa && !is_shared && (was_linked || !user.has_strong_factor()) {
         progress.methods.add(Method::DirectoryFactor);
     }
     progress.policy = policy.after(&progress.methods);
     progress.invited_phone = invited_phone;
     let name = or_invited_name(&user, claims.name.unwrap_or_default(), invited_name);
-    progress.federated_login = Some(FederatedLogin {
+    let login = FederatedLogin {
         directory: row.id,
         subject: claims.subject,
         was_linked,
         needs_proof,
+        needs_consent,
+        joins: joining.is_some() || !is_admitted,
         is_connecting: pending.session.is_some(),
         account_email: user.email.clone(),
         vouched_email: vouched_email.map(String::from),
@@ -217,7 +251,8 @@ async fn sign_in(
         locale: pending.locale.clone(),
         signed_up_with,
         upstream_session: UpstreamSession { authenticated_at, ends_at: now + SSO_SESSION_LIFETIME },
-    });
+    };
+    progress.federated_login = Some(login.clone());
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale.clone_from(&pending.locale);
     challenge.progress.enrolment_link = Some(match has_link {
@@ -225,7 +260,10 @@ async fn sign_in(
         false => EnrolmentLink::Unneeded,
     });
     remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
-    admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
+    let session =
+        admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await?;
+    arrival::complete(identity, &login, session.tokens.as_ref()).await;
+    Ok(Ok(session))
 }
 
 /// Ends a subject that is an address, if SCIM has moved or deactivated that. Releases up to 0.6.0 leave it in place.

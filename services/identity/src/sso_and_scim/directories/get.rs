@@ -2,10 +2,10 @@ use api::identity::v1::{GetDirectoryRequest, GetDirectoryResponse};
 use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::{describe, find_by_id};
-use crate::{Identity, error::Error, foundation::permissions::require_operator};
+use super::show;
+use crate::{Identity, error::Error, foundation::directory_managers::find_managed_or_provisioned};
 
-/// Returns a directory to the operator, without its secrets.
+/// Returns a directory to a manager, without its secrets.
 pub(crate) async fn get(
     identity: &Identity,
     caller: &Caller,
@@ -13,8 +13,8 @@ pub(crate) async fn get(
 ) -> Result<GetDirectoryResponse, Error> {
     let GetDirectoryRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    require_operator(identity, caller).await?;
-    let row = find_by_id(identity, id).await?;
-    let domains = row.domains(identity.database.read()).await?;
-    Ok(GetDirectoryResponse { directory: Some(describe(identity, row, domains)) })
+    let (row, _) = find_managed_or_provisioned(identity, caller, id).await?;
+    Ok(GetDirectoryResponse {
+        directory: Some(show(identity, identity.database.read(), row).await?),
+    })
 }

@@ -105,7 +105,7 @@ async fn measure(
     let database = identity.database.read();
     let now = identity.clock.now();
     let social = social_provider::active().all(database).await?;
-    let due = directory::active().filter(secret_health::expiring(now)).count(database).await?;
+    let due = directory::watched().filter(secret_health::expiring(now)).count(database).await?;
     let social_due =
         social.iter().filter(|it| secret_health::is_expiring(Client::from(*it), now)).count();
     expiring.set(&[], due as f64 + social_due as f64);
@@ -125,18 +125,18 @@ async fn measure(
 async fn run_round(identity: &Identity, state: &mut State) -> Result<(), DbErr> {
     let State { round, checks, refused, refused_secrets, social: _ } = state;
     let database = identity.database.read();
-    let marked = directory::active().filter(Column::IsSecretRefused.eq(true)).select_only();
+    let marked = directory::watched().filter(Column::IsSecretRefused.eq(true)).select_only();
     *refused_secrets =
         HashSet::from_iter(marked.column(Column::Id).into_tuple::<Uuid>().all(database).await?);
     let has_sso = Column::HasAddressClaim.is_not_null().or(Column::LastFailureAt.is_not_null());
     let has_ldap = Column::LdapUrl.ne("").and(Column::SearchOrganisations.ne(""));
-    let in_use = directory::active().filter(has_sso.or(has_ldap)).select_only();
+    let in_use = directory::watched().filter(has_sso.or(has_ldap)).select_only();
     let in_use = in_use.columns([Column::Id, Column::LastFailureAt]).into_tuple();
     let in_use: HashMap<Uuid, Option<Time>> = HashMap::from_iter(in_use.all(database).await?);
     checks.retain(|id, _| in_use.contains_key(id));
 
     let rows =
-        directory::active().filter(Column::Id.is_in(due(in_use, checks))).all(database).await?;
+        directory::watched().filter(Column::Id.is_in(due(in_use, checks))).all(database).await?;
     // The reading of a SAML provider's metadata has its own timer, and Usher makes no other call there.
     let check_sso = async |row: &directory::Model| match row.is_saml {
         true => Some(row.saml_metadata_failure.is_empty()),

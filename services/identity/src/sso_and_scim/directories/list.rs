@@ -1,6 +1,6 @@
 use api::identity::v1::{Directory, ListDirectoriesRequest, ListDirectoriesResponse};
 use db::{Connection, Page, PageRequest};
-use kernel::{Fields, MailDomain, Malformed, search_terms};
+use kernel::{Fields, MailDomain, Malformed, parse_id, search_terms};
 use prost::Message as _;
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
@@ -15,7 +15,8 @@ use crate::{
         directory_conflict, directory_domain, user,
     },
     error::Error,
-    foundation::permissions::require_operator,
+    foundation::directory_managers::Manager,
+    sso_and_scim::domain_proofs,
 };
 
 /// Length of a search for directories.
@@ -23,7 +24,7 @@ const MAX_QUERY_LENGTH: usize = 200;
 /// The directories, or the conflicts, that are read at once.
 const BATCH: usize = 100;
 
-/// Lists the directories for the platform owner. Without a page size, one page holds them all, as it was released.
+/// Lists the directories for a manager. Without a page size, one page holds them all, as it was released.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
@@ -35,20 +36,23 @@ pub(crate) async fn list(
         query,
         with_conflicts,
         with_secret_warning,
+        root_id,
     } = request;
     let mut fields = Fields::default();
     if query.chars().count() > MAX_QUERY_LENGTH {
         fields.reject("query", Malformed("at most 200 characters"));
     }
+    let root = fields.read_optional("root_id", &root_id, parse_id).flatten();
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
     let page = page.filter(|_| fields.violations().is_empty()).ok_or(Error::Invalid(fields))?;
-    require_operator(identity, caller).await?;
+    Manager::or_provisioning(identity, caller, root).await?;
 
     let database = identity.database.read_with_custom_plans();
     let limit = if page_size == 0 { MAX_DIRECTORIES } else { page.limit() };
     let found = search(database, query.trim()).await?.select_only().column(Column::Id);
     let mut found = found
         .filter(Column::IsDeleted.eq(false))
+        .apply_if(root, |found, root| found.filter(Column::RootId.eq(root)))
         .filter(Column::Id.gt(page.after.unwrap_or_default()));
     if with_secret_warning {
         found = found.filter(secret_health::needs_renewal(identity.clock.now()));
@@ -82,7 +86,9 @@ pub(crate) async fn list(
 async fn search(database: &Connection, query: &str) -> Result<Select<Entity>, DbErr> {
     if query.contains("://") {
         // PostgreSQL refuses a text with NUL.
-        return Ok(Entity::find().filter(Column::Issuer.eq(query.replace('\0', ""))));
+        let issuer = query.replace('\0', "");
+        let has_issuer = Column::UniqueIssuer.eq(&issuer).or(Column::SharedIssuer.eq(&issuer));
+        return Ok(Entity::find().filter(has_issuer));
     }
     if let Ok(domain) = MailDomain::parse(query)
         && let Some(owner) =
@@ -118,7 +124,9 @@ async fn read(identity: &Identity, ids: &[Uuid]) -> Result<Vec<Directory>, DbErr
         let has_conflicts = Some(in_conflict.contains(&row.id));
         Directory { has_conflicts, saml_metadata: String::new(), ..describe(identity, row, own) }
     };
-    Ok(rows.into_iter().map(describe).collect())
+    let mut directories = Vec::from_iter(rows.into_iter().map(describe));
+    domain_proofs::show(database, &mut directories).await?;
+    Ok(directories)
 }
 
 /// Returns the directories with an open conflict that meets a condition, in order. It stops when it has enough.

@@ -1,6 +1,7 @@
-//! The clean-up after a directory has lost domains, or was deleted.
+//! The clean-up after a directory has lost domains, or was switched off or deleted.
 //!
-//! 1. The SSO sessions at those domains end, because the directory no longer vouches for these people.
+//! 1. The SSO sessions at those domains end, because the directory no longer vouches for these people. A root's own
+//!    directory also unbinds their accounts.
 //! 2. A deleted directory deletes its SCIM users, unlinks and releases its accounts, and its row goes.
 //!
 //! The call does the first batch, and a timer the others. So no transaction locks all people of a large directory.
@@ -8,21 +9,57 @@
 use db::Transaction;
 use kernel::Time;
 use sea_orm::{
-    IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*,
+    ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*,
     sea_query::LockType,
 };
-use service::Timer;
+use service::{Caller, Timer};
 
+use super::publish_change;
 use crate::{
     Identity,
     entity::{
+        directory,
         directory::{Column, Entity, Model},
-        directory_binding, directory_domain, scim_user, session, user,
+        directory_binding, directory_conflict, directory_domain, domain_claim, scim_token,
+        scim_user, session, user,
     },
+    foundation::bindings,
 };
 
 pub(crate) fn timer(identity: Identity) -> Timer {
     Timer::polling("identity.removed-domains", identity, |identity| Box::pin(advance(identity)))
+}
+
+/// Frees the issuer and the domains of a locked directory, and stops its SCIM. Returns the row for [`begin`].
+///
+/// Event: `identity.directory.changed.v1`.
+pub(super) async fn delete(
+    identity: &Identity,
+    tx: &Transaction,
+    caller: &Caller,
+    mut row: Model,
+) -> Result<Model, DbErr> {
+    let id = row.id;
+    let domains = directory_domain::Column::DirectoryId.eq(id);
+    directory_domain::Entity::delete_many().filter(domains).exec(&**tx).await?;
+    domain_claim::follow(tx, &row, &[]).await?;
+    let tokens = scim_token::Column::DirectoryId.eq(id);
+    scim_token::Entity::delete_many().filter(tokens).exec(&**tx).await?;
+    let conflicts = directory_conflict::Column::DirectoryId.eq(id);
+    directory_conflict::Entity::delete_many().filter(conflicts).exec(&**tx).await?;
+    db::resource_keys::release(tx, id).await?;
+    row.version += 1;
+    publish_change(identity, tx, caller, &row, &[], Vec::new()).await?;
+    // A draft has no sign-ins, search or health checks, and other services do not know it.
+    Ok(Model {
+        is_deleted: true,
+        draft_domains: "deleted.invalid".to_owned(),
+        has_passed_trial: false,
+        unique_issuer: id.to_string(),
+        search_organisations: String::new(),
+        saml_read_at: None,
+        ..row
+    })
 }
 
 /// Follows the stored change of a locked directory that had `former_domains`. Returns the sessions that have ended.
@@ -35,7 +72,10 @@ pub(super) async fn begin(
     former_domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
     let domains = directory_domain::of(tx, row.id).await?;
-    if !row.is_deleted && former_domains.iter().all(|domain| domains.contains(domain)) {
+    if !row.is_deleted
+        && !row.is_off
+        && former_domains.iter().all(|domain| domains.contains(domain))
+    {
         return Ok(Vec::new());
     }
     row.sign_out_after_id = Some(Uuid::nil());
@@ -73,7 +113,7 @@ async fn run_batch(
         row.clean_up_after = None;
     } else if row.sign_out_after_id.is_none()
         && delete_users(tx, row.id, now).await?
-        && release_accounts(tx, row.id, now).await?
+        && release_accounts(tx, &row, now).await?
     {
         Entity::delete_by_id(row.id).exec(&**tx).await?;
         return Ok(ended);
@@ -90,11 +130,19 @@ async fn sign_out(
     domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
     let Some(after) = row.sign_out_after_id else { return Ok(Vec::new()) };
-    let next = lock_accounts(user::Column::DirectoryId, row.id).filter(user::Column::Id.gt(after));
+    let unbinds = row.root_id.is_some() && !row.is_deleted;
+    let mut is_own = user::Column::DirectoryId.eq(row.id);
+    if unbinds {
+        is_own = is_own.or(user::Column::ProvisionedBy.eq(row.id));
+    }
+    let next = lock_accounts(is_own).filter(user::Column::Id.gt(after));
     let batch = next.order_by_asc(user::Column::Id).all(&**tx).await?;
     row.sign_out_after_id =
         batch.last().filter(|_| batch.len() == session::PART).map(|last| last.id);
-    let outside = batch.iter().filter(|account| !account.is_at(domains));
+    for account in batch.iter().filter(|account| unbinds && !account.is_at(domains)) {
+        bindings::unbind(identity, tx, account, row.id).await?;
+    }
+    let outside = batch.iter().filter(|account| row.is_off || !account.is_at(domains));
     identity.end_directory_sessions(tx, &Vec::from_iter(outside.map(|account| account.id))).await
 }
 
@@ -107,20 +155,33 @@ async fn delete_users(tx: &Transaction, directory: Uuid, now: Time) -> Result<bo
 }
 
 /// Unlinks and releases the next accounts of a deleted directory. Returns true if they were the last.
-async fn release_accounts(tx: &Transaction, directory: Uuid, now: Time) -> Result<bool, DbErr> {
-    let next = |column| {
-        let ids = lock_accounts(column, directory).select_only().column(user::Column::Id);
-        ids.into_tuple::<Uuid>().all(&**tx)
-    };
-    let linked = next(user::Column::DirectoryId).await?;
-    directory_binding::unlink(tx, user::Column::Id.is_in(linked.iter().copied()), now).await?;
-    let provisioned = next(user::Column::ProvisionedBy).await?;
-    directory_binding::release_all(tx, &provisioned, now).await?;
+///
+/// At a successor's domains, an account without its own way in stays so: a change of provider must let no mailbox in.
+async fn release_accounts(tx: &Transaction, row: &Model, now: Time) -> Result<bool, DbErr> {
+    let linked = lock_accounts(user::Column::DirectoryId.eq(row.id)).all(&**tx).await?;
+    let is_linked = user::Column::Id.is_in(linked.iter().map(|account| account.id));
+    directory_binding::unlink(tx, is_linked, now).await?;
+    let provisioned = lock_accounts(user::Column::ProvisionedBy.eq(row.id)).all(&**tx).await?;
+    let ids = Vec::from_iter(provisioned.iter().map(|account| account.id));
+    directory_binding::release_all(tx, &ids, now).await?;
+
+    if let Some(successor) = row.successor_id
+        && directory::by_id(successor).lock(LockType::KeyShare).one(&**tx).await?.is_some()
+    {
+        let domains = directory_domain::of(tx, successor).await?;
+        let all = linked.iter().chain(&provisioned);
+        for account in all.filter(|it| it.is_at(&domains) && it.needs_directory()) {
+            let released = user::lock(tx, account.id).await?.filter(|it| it.directory_id.is_none());
+            let Some(before) = released else { continue };
+            let mut after = before.clone();
+            directory_binding::link_without_subject(&mut after, successor);
+            user::save(tx, &before, &after).await?;
+        }
+    }
     Ok(linked.len() < session::PART && provisioned.len() < session::PART)
 }
 
-/// Selects and locks one batch of the accounts that name a directory in this column.
-fn lock_accounts(column: user::Column, directory: Uuid) -> Select<user::Entity> {
-    let accounts = user::Entity::find().filter(column.eq(directory));
-    accounts.limit(session::PART as u64).lock(LockType::NoKeyUpdate)
+/// Selects and locks one batch of the accounts with a property.
+fn lock_accounts(property: Expr) -> Select<user::Entity> {
+    user::Entity::find().filter(property).limit(session::PART as u64).lock(LockType::NoKeyUpdate)
 }

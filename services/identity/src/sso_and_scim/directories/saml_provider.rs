@@ -57,7 +57,7 @@ pub(super) fn last_day(row: &directory::Model) -> String {
 }
 
 fn provider_hash(row: &directory::Model) -> [u8; 32] {
-    kernel::sha256(format!("{}\n{}", row.issuer, row.saml_certificates).as_bytes())
+    kernel::sha256(format!("{}\n{}", row.issuer(), row.saml_certificates).as_bytes())
 }
 
 fn certificates(row: &directory::Model) -> Vec<Certificate> {

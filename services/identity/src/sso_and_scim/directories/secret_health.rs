@@ -5,7 +5,8 @@
 
 use kernel::{Duration, Malformed, Time};
 use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _, sea_query::Expr,
+    ColumnTrait as _, Condition, EntityTrait as _, ExprTrait as _, QueryFilter as _,
+    sea_query::Expr,
 };
 use secrecy::ExposeSecret as _;
 
@@ -13,6 +14,7 @@ use super::{provider::Client, secrets};
 use crate::{
     Identity,
     entity::{
+        directory,
         directory::{Column, Entity},
         social_provider,
     },
@@ -41,7 +43,9 @@ pub(super) async fn record_answer(identity: &Identity, client: Client<'_>, is_re
         Entity::update_many()
             .col_expr(Column::IsSecretRefused, Expr::value(is_refused))
             .filter(Column::Id.eq(client.id))
-            .filter(Column::Issuer.eq(client.issuer))
+            .filter(
+                Column::UniqueIssuer.eq(client.issuer).or(Column::SharedIssuer.eq(client.issuer)),
+            )
             .filter(Column::ClientId.eq(client.client_id))
             .filter(Column::ClientSecret.eq(client.client_secret.to_vec()))
             .exec(database)
@@ -86,9 +90,9 @@ pub(super) fn expiring(now: Time) -> Expr {
     date.ne("").and(date.lte(day(now + WARNING_PERIOD)))
 }
 
-/// Returns the condition that the secret of an active directory is refused or expiring.
-pub(super) fn needs_renewal(now: Time) -> Expr {
-    Column::DraftDomains.eq("").and(Column::IsSecretRefused.eq(true).or(expiring(now)))
+/// Returns the condition that the secret of a watched directory is refused or expiring.
+pub(super) fn needs_renewal(now: Time) -> Condition {
+    directory::is_watched().add(Column::IsSecretRefused.eq(true).or(expiring(now)))
 }
 
 fn day(time: Time) -> String {

@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use api::identity::v1::Directory;
 use db::Transaction;
 use kernel::{DisplayName, Fields, MailDomain, Malformed, Mask, parse_id};
-use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::OnConflict};
+use sea_orm::{
+    ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder as _,
+    sea_query::{Expr, OnConflict},
+};
 use url::Url;
 
 use super::{ldap, secret_health::parse_expiry, secrets};
@@ -15,8 +18,10 @@ use crate::{
     entity::{
         directory,
         directory_domain::{self, Column},
+        domain_claim, domain_proof,
     },
     error::Error,
+    sso_and_scim::domain_proofs,
 };
 
 /// Size of a directory's CA certificates.
@@ -44,6 +49,9 @@ impl Settings {
         fields: &mut Fields,
     ) -> Result<(), Error> {
         let row = &mut self.row;
+        if mask.has("is_off") {
+            row.is_off = wanted.is_off;
+        }
         let mask = &own_fields(row, wanted, mask, fields);
         let earlier_url = row.ldap_url.clone();
         let texts: [(&str, &str, &mut String, Parser); 10] = [
@@ -119,37 +127,94 @@ impl Settings {
         Ok(())
     }
 
-    /// Stores the domains in place of the earlier ones. A draft only checks them.
+    /// Stores the domains in place of the earlier ones. A draft gets none, and a root's directory no new ones.
     ///
     /// Errors: another directory has one of them.
     pub(super) async fn save_domains(&self, tx: &Transaction) -> Result<(), Error> {
-        let id = self.row.id;
-        if self.row.is_draft() {
-            let taken =
-                directory_domain::Entity::find().filter(Column::Domain.is_in(&self.domains));
-            let taken = taken.filter(Column::DirectoryId.ne(id)).one(&**tx).await?;
-            return taken.map_or(Ok(()), |it| {
-                Err(Error::DirectoryDomainTaken(it.domain, Some(it.directory_id)))
-            });
+        let Self { row, domains } = self;
+        if row.root_id.is_some() {
+            domain_proofs::want(tx, row.id, domains).await?;
         }
-        directory_domain::Entity::delete_many()
-            .filter(Column::DirectoryId.eq(id))
-            .exec(&**tx)
-            .await?;
-        let rows = self.domains.iter().map(|domain| {
-            directory_domain::Model { domain: domain.clone(), directory_id: id }.into_active_model()
-        });
-        let taken = OnConflict::column(Column::Domain).do_nothing().to_owned();
-        directory_domain::Entity::insert_many(rows)
-            .on_conflict(taken)
-            .exec_without_returning(&**tx)
-            .await?;
-        let stored = directory_domain::of(tx, id).await?;
-        let Some(domain) = self.domains.iter().find(|domain| !stored.contains(domain)) else {
-            return Ok(());
-        };
-        let existing = directory_domain::Entity::find_by_id(domain.clone()).one(&**tx).await?;
-        Err(Error::DirectoryDomainTaken(domain.clone(), existing.map(|it| it.directory_id)))
+        match (row.is_draft(), row.root_id) {
+            // Several roots may want a domain, or a squatter would block its owner.
+            (true, Some(_)) => Ok(()),
+            (true, None) => require_free(tx, row, domains).await,
+            (false, None) => store_domains(tx, row, domains).await,
+            (false, Some(_)) => {
+                let mut kept = directory_domain::of(tx, row.id).await?;
+                kept.retain(|domain| domains.contains(domain));
+                if kept.is_empty() {
+                    let expected = Malformed("at least one domain that is in use");
+                    return Err(Fields::rejected("directory.domains", expected).into());
+                }
+                store_domains(tx, row, &kept).await
+            }
+        }
+    }
+}
+
+/// Gives a locked, active directory exactly these domains. A root's own releases those that it drops.
+///
+/// Errors: another directory has one of them.
+pub(crate) async fn store_domains(
+    tx: &Transaction,
+    row: &directory::Model,
+    domains: &[String],
+) -> Result<(), Error> {
+    let former = directory_domain::Entity::delete_many().filter(Column::DirectoryId.eq(row.id));
+    let former = former.exec_with_returning(&**tx).await?;
+    let rows = domains.iter().map(|domain| {
+        directory_domain::Model { domain: domain.clone(), directory_id: row.id }.into_active_model()
+    });
+    let taken = OnConflict::column(Column::Domain).do_nothing().to_owned();
+    directory_domain::Entity::insert_many(rows)
+        .on_conflict(taken)
+        .exec_without_returning(&**tx)
+        .await?;
+    require_free(tx, row, domains).await?;
+    domain_claim::follow(tx, row, domains).await?;
+    // Staff have confirmed a domain for another root without knowing of this claim.
+    let added = domains.iter().filter(|domain| former.iter().all(|it| it.domain != **domain));
+    let update = domain_proof::Entity::update_many()
+        .col_expr(domain_proof::Column::IsConfirmed, Expr::value(false))
+        .filter(domain_proof::Column::Domain.is_in(added))
+        .filter(domain_proof::Column::DirectoryId.ne(row.id));
+    Ok(update.exec(&**tx).await.map(drop)?)
+}
+
+async fn require_free(
+    tx: &Transaction,
+    row: &directory::Model,
+    domains: &[String],
+) -> Result<(), Error> {
+    let taken = directory_domain::Entity::find()
+        .filter(Column::Domain.is_in(domains))
+        .filter(Column::DirectoryId.ne(row.id))
+        .order_by_asc(Column::Domain);
+    let Some(taken) = taken.one(&**tx).await? else { return Ok(()) };
+    // A root must not learn of another's directory.
+    let holder = row.root_id.is_none().then_some(taken.directory_id);
+    Err(Error::DirectoryDomainTaken(taken.domain, holder))
+}
+
+/// Notes each field that a root has changed, although only staff may: they reach private networks, or stop the root.
+pub(super) fn reject_staff_fields(
+    before: &directory::Model,
+    after: &directory::Model,
+    fields: &mut Fields,
+) {
+    let changes = [
+        ("authorities", before.authorities != after.authorities),
+        ("ldap_url", before.ldap_url != after.ldap_url),
+        ("ldap_bind_name", before.ldap_bind_name != after.ldap_bind_name),
+        ("ldap_password", before.ldap_password != after.ldap_password),
+        ("ldap_base", before.ldap_base != after.ldap_base),
+        ("ldap_filter", before.ldap_filter != after.ldap_filter),
+        ("search_organisation_ids", before.search_organisations != after.search_organisations),
+        ("is_off", before.is_off != after.is_off),
+    ];
+    for (name, _) in changes.into_iter().filter(|(_, has_changed)| *has_changed) {
+        fields.reject(format!("directory.{name}"), "only the platform can change it");
     }
 }
 
@@ -187,6 +252,20 @@ pub(crate) type Parser = fn(&str) -> Result<String, Malformed>;
 pub(crate) fn parse_issuer(identity: &Identity, text: &str) -> Result<String, Malformed> {
     let issuer = parse_issuer_url(identity, text)?;
     IssuerKind::of(text).map(|_| issuer)
+}
+
+/// Parses the issuer of a directory. That of a root must be on the public internet.
+pub(super) fn parse_own_issuer(
+    identity: &Identity,
+    row: &directory::Model,
+    text: &str,
+) -> Result<String, Malformed> {
+    let issuer = parse_issuer(identity, text)?;
+    let http = identity.directories.http_of(row.root_id);
+    match Url::parse(&issuer).is_ok_and(|url| http.check(&url).is_ok()) {
+        true => Ok(issuer),
+        false => Err(Malformed("an https URL on the public internet")),
+    }
 }
 
 /// Parses the URL of an issuer. It stays as it is, because tokens must name exactly this text.

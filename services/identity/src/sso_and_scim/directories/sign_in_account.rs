@@ -8,6 +8,8 @@
 //!
 //! An account in use that is not bound needs its holder's proof. If it can have none, the sign-in lists a conflict.
 //!
+//! A root's own directory reaches no account of the platform's staff.
+//!
 //! An unverified address alone finds no account: in many directories, people can type any address.
 
 use api::identity::v1::{
@@ -39,7 +41,10 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
-    foundation::bindings::{self, Candidate},
+    foundation::{
+        bindings::{self, Candidate},
+        standings::Standings,
+    },
     sso_and_scim::scim_provisioning::waiting_users,
 };
 
@@ -63,6 +68,8 @@ pub(super) struct AccountMatch {
     pub invited_name: String,
     /// The application whose registration lets the person in.
     pub signed_up_with: Option<Uuid>,
+    /// True if the directory is a root's own, and the account also belongs elsewhere.
+    pub is_shared: bool,
 }
 
 /// A verified token of a directory.
@@ -90,7 +97,7 @@ pub(super) async fn find_account(
         claims.verified_email().filter(|email| user::has_domain(email.as_str(), &domains));
     let mut person =
         Person { identity, row, domains, claims, vouched_email: vouched_email.cloned() };
-    let bound = match person.find_bound().await? {
+    let mut bound = match person.find_bound().await? {
         Ok(bound) => bound,
         Err(failure) => return Ok(Err(failure)),
     };
@@ -99,6 +106,21 @@ pub(super) async fn find_account(
         Err(failure) => return Ok(Err(failure)),
     };
     let Some(account) = &matched.account else { return Ok(Ok(matched)) };
+    if let Some(root) = row.root_id {
+        let mut standings = Standings::default();
+        standings.add(identity, root, &[account.id]).await?;
+        let Some(standing) = standings.of(account) else {
+            let reason = "the address is in use outside the directory's organisation";
+            return Ok(Err(Failure::new(AccountUnusable, reason)));
+        };
+        matched.is_shared = !standing.is_exclusive;
+        let now = identity.clock.now();
+        if !account.is_bound_to(row.id)
+            && !standings.honours_vouch(database, row.id, account, now).await?
+        {
+            bound = None;
+        }
+    }
     let vouched = person.vouched_email.as_ref().map(EmailAddress::as_str);
     matched.waiting_user =
         waiting_users::find_for_holder(database, row, account, &claims.subject, vouched).await?;
@@ -253,7 +275,10 @@ impl Person<'_> {
             return Ok(Err(unverified(self.row, self.claims)));
         } else if !is_expected(identity, matched.account.as_ref()).await? {
             match pending.application {
-                Some(id) if client::registers_directory_people(identity, id).await? => {
+                Some(id)
+                    if client::registers_directory_people(identity, id, self.row.root_id)
+                        .await? =>
+                {
                     matched.signed_up_with = Some(id);
                 }
                 _ => {
@@ -348,7 +373,7 @@ async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Resu
 
 /// Explains why a person has no verified address.
 pub(super) fn unverified(row: &directory::Model, claims: &Claims) -> Failure {
-    let claim = IssuerKind::of(&row.issuer).unwrap_or(IssuerKind::Standard).address_claim();
+    let claim = IssuerKind::of(row.issuer()).unwrap_or(IssuerKind::Standard).address_claim();
     let reason = match (&claims.email, claims.is_verified) {
         (None, _) | (_, Some(false)) if row.is_saml => {
             "the assertion does not have exactly one email address".to_owned()

@@ -1,7 +1,7 @@
 //! A trial sign-in: the claims of a real token, and what a sign-in would do with them.
 
 use api::identity::v1::{
-    DirectoryFailure::{AddressUnverified, Denied, NoAccount},
+    DirectoryFailure::{AddressUnverified, AnswerInvalid, Denied, NoAccount},
     DirectoryFinding, DirectoryTrial,
 };
 use kernel::Uuid;
@@ -18,9 +18,10 @@ use crate::{
     authentication::sign_in::sso::linking::name_after_sso,
     entity::{directory, user},
     error::Error,
+    sso_and_scim::domain_proofs,
 };
 
-/// Describes the provider's answer to the platform owner, whose session must still be open.
+/// Describes the provider's answer to a manager, whose session must still be open.
 pub(super) async fn finish(
     identity: &Identity,
     row: &directory::Model,
@@ -42,6 +43,8 @@ pub(super) async fn finish(
             });
         }
     };
+    // The draft may have got further domains since the trial began.
+    domain_proofs::require_all(identity.database.read(), row).await?;
     let domains = row.domains(identity.database.read()).await?;
     let matched = find_account(identity, row, &PendingAuthorisation::default(), &claims).await?;
     let needs_proof = matched.as_ref().is_ok_and(|found| found.needs_proof);
@@ -66,7 +69,9 @@ pub(super) async fn finish(
     };
     let mut findings = vec![good("claims", validity), address];
     findings.extend(account);
-    findings.extend([name(&claims, user.as_ref().ok()), mfa(row, &claims)]);
+    // A root's provider can claim any address at its domains, and must not learn an outsider's name.
+    let named = user.as_ref().ok().filter(|user| row.root_id.is_none() || user.is_bound_to(row.id));
+    findings.extend([name(&claims, named), mfa(row, &claims)]);
     Ok(DirectoryTrial { claims: claims.shown(), findings })
 }
 
@@ -95,7 +100,16 @@ fn account(
     user: Result<&user::Model, &Failure>,
     needs_proof: bool,
 ) -> DirectoryFinding {
+    let is_outsider = match user {
+        Ok(user) => !user.is_bound_to(row.id),
+        Err(failure) => !matches!(failure.cause, NoAccount | AddressUnverified | AnswerInvalid),
+    };
     match user {
+        // A root learns only that the address is in use, as its mail would show.
+        _ if row.root_id.is_some() && is_outsider => good(
+            "account",
+            "the address has an account, which may need its holder's proof or a vouch",
+        ),
         Ok(user) => {
             let action = match user.status {
                 _ if user.subject_at(row.id).is_some() => "open the linked account",

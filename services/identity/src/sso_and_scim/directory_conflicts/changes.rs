@@ -1,4 +1,4 @@
-//! The changes that the platform owner's decision makes to an account.
+//! The changes that a manager's decision makes to an account.
 
 use db::Transaction;
 use kernel::{EmailAddress, Uuid};
@@ -22,6 +22,7 @@ use crate::{
     error::Error,
     foundation::{
         bindings::{self, Candidate},
+        directory_managers::Manager,
         email_addresses::{free_address, placeholder},
         events::Actor,
         links::revocation,
@@ -34,6 +35,7 @@ pub(super) struct Change<'a> {
     identity: &'a Identity,
     tx: &'a Transaction,
     by: Actor<'a>,
+    manager: Manager,
     directory: Uuid,
     requires_equal_ids: bool,
     pub account: user::Model,
@@ -46,7 +48,7 @@ impl<'a> Change<'a> {
     pub(super) async fn lock(
         identity: &'a Identity,
         tx: &'a Transaction,
-        caller: &'a Caller,
+        (caller, manager): (&'a Caller, Manager),
         directory: Uuid,
         account: Uuid,
     ) -> Result<Option<Self>, Error> {
@@ -60,6 +62,7 @@ impl<'a> Change<'a> {
             identity,
             tx,
             by,
+            manager,
             directory,
             requires_equal_ids,
             account,
@@ -89,7 +92,8 @@ impl<'a> Change<'a> {
             self.ended.extend(reset_state::remove_all(identity, tx, self.account.clone()).await?);
             self.account = user::lock(tx, id).await?.ok_or(Error::UserNotFound)?;
         }
-        Ok(vouches::store(tx, &identity.clock, directory, id, hash).await?)
+        let is_by_customer = self.manager == Manager::Customer;
+        Ok(vouches::store(tx, &identity.clock, directory, id, hash, is_by_customer).await?)
     }
 
     /// Opens the account to the sign-in that has this hash, and ends its earlier subject.

@@ -12,7 +12,7 @@ use crate::{
     },
 };
 
-/// An account for which the platform owner can vouch.
+/// An account for which a manager can vouch.
 pub(super) struct Claims {
     pub account: user::Model,
     /// The sign-ins with an open conflict about it.
@@ -86,7 +86,7 @@ impl Claims {
         self.sign_ins.len() > 1 || self.users.len() + bound_users > 1
     }
 
-    /// Returns the version of all that the platform owner sees before they vouch.
+    /// Returns the version of all that a manager sees before they vouch.
     pub(super) fn etag(&self) -> String {
         let claimants = self.sign_ins.iter().chain(self.users.iter().map(|(_, user)| user));
         let mut values = Vec::from_iter(

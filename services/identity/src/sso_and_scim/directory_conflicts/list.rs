@@ -1,5 +1,5 @@
 use api::identity::v1::{
-    DirectoryConflict, ListDirectoryConflictsRequest, ListDirectoryConflictsResponse,
+    DirectoryConflict, ListDirectoryConflictsRequest, ListDirectoryConflictsResponse, User,
 };
 use db::PageRequest;
 use kernel::{Fields, parse_id};
@@ -9,15 +9,12 @@ use service::Caller;
 use super::question::Question;
 use crate::{
     Identity,
-    entity::{
-        directory,
-        directory_conflict::{Column, Entity},
-    },
+    entity::directory_conflict::{Column, Entity},
     error::Error,
-    foundation::permissions::require_owner,
+    foundation::{directory_managers::find_managed, standings::Standings},
 };
 
-/// Lists the open conflicts of a directory, the oldest first. Only the platform owner may do this.
+/// Lists the open conflicts of a directory, the oldest first. Needs a manager.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
@@ -31,21 +28,38 @@ pub(crate) async fn list(
     let (Some(directory), Some(id), Some(page)) = (directory, id, page) else {
         return Err(Error::Invalid(fields));
     };
-    require_owner(identity, caller).await?;
+    let (row, manager) = find_managed(identity, caller, directory).await?;
 
     let database = identity.database.read();
-    let row = directory::by_id(directory).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let domains = row.domains(database).await?;
     let open = id.map_or_else(Entity::find, Entity::find_by_id);
     let open =
         open.filter(Column::DirectoryId.eq(directory)).filter(Column::IsSamePerson.is_null());
     let rows = page.apply(open, None::<Column>, Column::Id).all(database).await?;
     let page = page.cut(rows, |row| row.id);
+    let accounts = Vec::from_iter(page.rows.iter().map(|row| row.account_id));
+    let limits = Standings::limiting(identity, manager, &row, &accounts).await?;
     let mut conflicts = Vec::new();
     for row in page.rows {
-        conflicts.extend(Question::read(database, &domains, row).await?.map(describe));
+        let Some(question) = Question::read(database, &domains, row).await? else { continue };
+        let account = &question.wanted.account;
+        let is_own = limits.as_ref().is_none_or(|limits| limits.is_own(directory, account));
+        conflicts.push(if is_own { describe(question) } else { describe_for_staff_only(question) });
     }
     Ok(ListDirectoryConflictsResponse { conflicts, next_page_token: page.next_page_token })
+}
+
+/// Tells a root only that an address at its domain is in use, as its mail would.
+fn describe_for_staff_only(question: Question) -> DirectoryConflict {
+    let account = User { email: question.conflict.account_email.clone(), ..Default::default() };
+    DirectoryConflict {
+        needs_staff: true,
+        can_be_same: false,
+        can_be_different: false,
+        account: Some(account),
+        own_account: None,
+        ..describe(question)
+    }
 }
 
 fn describe(question: Question) -> DirectoryConflict {
@@ -58,6 +72,7 @@ fn describe(question: Question) -> DirectoryConflict {
         is_sso: conflict.is_sso,
         can_be_same,
         can_be_different,
+        needs_staff: false,
         is_inactive: !conflict.is_claimant_active,
         is_predecessor: conflict.is_predecessor(),
         attempted_at: Some(api::timestamp(conflict.attempted_at)),

@@ -15,20 +15,19 @@ use super::claims::Claims;
 use crate::{
     Identity,
     entity::{
-        directory,
         directory_binding::NO_SUBJECT,
         directory_conflict::{self, Claimant, vouches},
         directory_domain, scim_user,
         user::{self, Column, Status},
     },
     error::Error,
-    foundation::permissions::require_owner,
+    foundation::{directory_managers::find_managed, standings::Standings},
 };
 
 /// Time without a sign-in after which no vouch for an account is suggested. Its address may have passed on.
 const MAX_SUGGESTED_IDLE_TIME: Duration = Duration::days(90);
 
-/// Lists the accounts in use at a directory's domains that lack a binding. Only the platform owner may do this.
+/// Lists the accounts in use at a directory's domains that lack a binding. Needs a manager.
 pub(crate) async fn list_vouchable(
     identity: &Identity,
     caller: &Caller,
@@ -41,11 +40,10 @@ pub(crate) async fn list_vouchable(
     let (Some(directory), Some(page)) = (directory, page) else {
         return Err(Error::Invalid(fields));
     };
-    require_owner(identity, caller).await?;
+    let (row, manager) = find_managed(identity, caller, directory).await?;
 
     let database = identity.database.read();
     let now = identity.clock.now();
-    directory::by_id(directory).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let domains = directory_domain::of(database, directory).await?;
     let at_domains = domains.iter().map(|domain| Column::Email.ends_with(format!("@{domain}")));
     let may_be_in_use = Column::PasswordChangedAt.is_not_null().or(Column::ProvisionedBy.is_null());
@@ -57,7 +55,11 @@ pub(crate) async fn list_vouchable(
         .filter(may_be_in_use.or(was_suspended))
         .apply_if((!show_bound).then(|| lacks_binding(directory)), QueryFilter::filter);
     let rows = page.apply(accounts, None::<Column>, Column::Id).all(database).await?;
-    let page = page.cut(rows, |row| row.id);
+    let mut page = page.cut(rows, |row| row.id);
+    let listed = Vec::from_iter(page.rows.iter().map(|account| account.id));
+    if let Some(limits) = Standings::limiting(identity, manager, &row, &listed).await? {
+        page.rows.retain(|account| limits.is_own(directory, account));
+    }
     let all = Claims::read(database, directory, &domains, page.rows).await?;
 
     let ids = Vec::from_iter(all.iter().map(|claims| claims.account.id));

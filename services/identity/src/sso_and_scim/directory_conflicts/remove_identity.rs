@@ -7,7 +7,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    entity::{directory_binding, directory_domain, ticket, user},
+    entity::{directory, directory_binding, ticket, user},
     error::Error,
     foundation::{events::publish_names, links::revocation, permissions::require_manager},
 };
@@ -15,7 +15,7 @@ use crate::{
 /// Separates an account from its directory, and ends the sessions that began there.
 ///
 /// An account that a directory provisions stays provisioned. It gets no password, and needs a new binding for SSO.
-/// Only if its address is outside that directory's domains does the provisioning end too.
+/// The provisioning ends too if the directory is a root's own, or the address is outside its domains.
 ///
 /// Needs `users.manage` at the platform. The call is idempotent. Event: `identity.user.changed.v1`.
 pub(crate) async fn remove_identity(
@@ -34,7 +34,7 @@ pub(crate) async fn remove_identity(
         return Err(Error::PlatformOwner);
     }
     if let Some(directory) = user.provisioned_by
-        && !user.is_at(&directory_domain::of(&tx, directory).await?)
+        && directory::owner_of_domain(&tx, user.domain()).await? != Some((directory, None))
     {
         directory_binding::release(&mut user);
         user.updated_at = user.next_update(now);

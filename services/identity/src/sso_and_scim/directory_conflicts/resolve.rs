@@ -10,15 +10,18 @@ use service::Caller;
 use super::{changes::Change, question::Question};
 use crate::{
     Identity,
-    entity::{directory_conflict::Entity, directory_domain},
+    entity::{directory_conflict::Entity, directory_domain, user},
     error::Error,
-    foundation::permissions::require_owner,
+    foundation::{
+        directory_managers::{Manager, find_managed},
+        standings::Standings,
+    },
     sso_and_scim::scim_provisioning::{self, people, waiting_users},
 };
 
 /// Decides a conflict, and matches the SCIM users in it again.
 ///
-/// Only the platform owner may do this. Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+/// Needs a manager. Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
 pub(crate) async fn resolve(
     identity: &Identity,
     caller: &Caller,
@@ -32,7 +35,7 @@ pub(crate) async fn resolve(
         return Err(Fields::rejected("decision", expected).into());
     }
     let is_same = decision == ConflictDecision::SamePerson;
-    require_owner(identity, caller).await?;
+    let manager = require_to_decide(identity, caller, id).await?;
     let asked = read(identity.database.read(), id, is_same).await?;
     let directory = asked.conflict.directory_id;
     let account = asked.conflict.account_id;
@@ -48,7 +51,7 @@ pub(crate) async fn resolve(
     }
 
     let tx = identity.database.begin().await?;
-    let change = Change::lock(identity, &tx, caller, directory, account).await?;
+    let change = Change::lock(identity, &tx, (caller, manager), directory, account).await?;
     let mut change = change.ok_or(Error::ConflictNotFound)?;
     let question = read(&tx, id, is_same).await?;
     if question.retires() != asked.retires() {
@@ -88,6 +91,29 @@ pub(crate) async fn resolve(
     }
     waiting_users::match_address(identity, directory, &conflict.account_email).await?;
     Ok(ResolveDirectoryConflictResponse {})
+}
+
+/// Requires a manager of the conflict's directory. A root decides only about accounts that are its alone.
+async fn require_to_decide(
+    identity: &Identity,
+    caller: &Caller,
+    id: Uuid,
+) -> Result<Manager, Error> {
+    let database = identity.database.read();
+    let Some(conflict) = Entity::find_by_id(id).one(database).await? else {
+        return Manager::of(identity, caller, None).await;
+    };
+    let (row, manager) = find_managed(identity, caller, conflict.directory_id).await?;
+    manager.require_on(&row)?;
+    if let Some(limits) =
+        Standings::limiting(identity, manager, &row, &[conflict.account_id]).await?
+    {
+        let account = user::Entity::find_by_id(conflict.account_id).one(database).await?;
+        if !account.is_some_and(|account| limits.is_own(row.id, &account)) {
+            return Err(Error::ScopeMissing("platform owner"));
+        }
+    }
+    Ok(manager)
 }
 
 /// Reads a conflict. Fails if it is not open, or does not allow the decision.

@@ -5,13 +5,16 @@ use service::{Caller, batch};
 use super::{changes::Change, claims::Claims};
 use crate::{
     Identity,
-    entity::{directory, directory_conflict::vouches::address_hash, directory_domain},
+    entity::{directory_conflict::vouches::address_hash, directory_domain},
     error::Error,
-    foundation::permissions::require_owner,
+    foundation::{
+        directory_managers::{Manager, find_managed},
+        standings::Standings,
+    },
     sso_and_scim::scim_provisioning::waiting_users,
 };
 
-/// Opens accounts to the people who want them, or else to their addresses. Only the platform owner may do this.
+/// Opens accounts to the people who want them, or else to their addresses. Needs a manager.
 ///
 /// Each account has its own transaction, and a repeated call skips those that are done.
 ///
@@ -32,13 +35,13 @@ pub(crate) async fn vouch(
     let (Some(directory), []) = (directory, fields.violations()) else {
         return Err(Error::Invalid(fields));
     };
-    require_owner(identity, caller).await?;
-    let found = directory::by_id(directory).one(identity.database.read()).await?;
-    found.ok_or(Error::DirectoryNotFound)?;
+    let (row, manager) = find_managed(identity, caller, directory).await?;
+    manager.require_on(&row)?;
+    let limits = Standings::limiting(identity, manager, &row, &ids).await?;
 
     let mut skipped_user_ids = Vec::new();
     for (id, wanted) in ids.into_iter().zip(vouches) {
-        if !open(identity, caller, directory, id, &wanted.etag).await? {
+        if !open(identity, (caller, manager), limits.as_ref(), directory, id, &wanted.etag).await? {
             skipped_user_ids.push(wanted.user_id);
         }
     }
@@ -46,17 +49,23 @@ pub(crate) async fn vouch(
 }
 
 /// Returns false if the account or its claims are not as they were listed, or if several people want it.
+///
+/// With `limits`, it must also be the root's alone.
 async fn open(
     identity: &Identity,
-    caller: &Caller,
+    by: (&Caller, Manager),
+    limits: Option<&Standings>,
     directory: Uuid,
     id: Uuid,
     etag: &str,
 ) -> Result<bool, Error> {
     let tx = identity.database.begin().await?;
-    let Some(mut change) = Change::lock(identity, &tx, caller, directory, id).await? else {
+    let Some(mut change) = Change::lock(identity, &tx, by, directory, id).await? else {
         return Ok(false);
     };
+    if limits.is_some_and(|limits| !limits.is_own(directory, &change.account)) {
+        return Ok(false);
+    }
     let domains = directory_domain::of(&tx, directory).await?;
     let claims = Claims::read(&tx, directory, &domains, vec![change.account.clone()]).await?.pop();
     let claims = claims.filter(|claims| claims.etag() == etag && !claims.is_contested(directory));

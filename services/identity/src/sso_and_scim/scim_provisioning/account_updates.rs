@@ -84,7 +84,10 @@ impl Update<'_> {
         let mut written = Written { row, ..Written::default() };
         if self.after.active {
             self.activate(&mut target.account, &mut written).await?;
-        } else if stays && target.account.status == Status::Invited {
+        } else if stays
+            && target.account.status == Status::Invited
+            && !self.is_foreign(&target.account)
+        {
             written.row.waits_for = stored.and_then(|stored| stored.waits_for.clone());
         } else {
             self.deactivate(&mut target.account, &mut written).await?;
@@ -227,6 +230,9 @@ impl Update<'_> {
         let identity = self.call.identity;
         if account.is_disputed() {
             written.detail = "The account keeps its email address, because that is disputed.";
+        } else if self.is_invited_elsewhere(account) {
+            written.detail =
+                "The account keeps its email address, because that is in use elsewhere.";
         } else if let Some(holder) = self.make_room(&email).await? {
             written.detail =
                 "The account keeps its email address, because another has the new one.";
@@ -265,6 +271,9 @@ impl Update<'_> {
     /// Takes an address from an unused leaver. Returns any other account that has it, unless that is only invited.
     async fn make_room(&self, email: &EmailAddress) -> Result<Option<user::Model>, Refusal> {
         let Some(holder) = self.lock_holder(email).await? else { return Ok(None) };
+        if self.is_closed(&holder.account).await? {
+            return Ok(Some(holder.account));
+        }
         let gives_way = !holder.account.is_in_use() && !holder.has_active_user();
         let mut account = holder.account;
         match account.status {

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{scim_request, scim_token},
+    entity::{directory, scim_request, scim_token},
     error::Error,
     foundation::{rate_limits::SCIM_REQUESTS, security_log::Addresses},
 };
@@ -43,7 +43,15 @@ pub(crate) async fn answer_request(
         Ok(None) => Reply::refused(UNAUTHENTICATED),
         Err(error) => Reply::from(Refusal::from(error)),
     };
-    identity.scim_requests.count(directory, reply.status);
+    // A root's broken client is that root's to repair. Under its directory's label, it would alert the operator.
+    let is_own_matter = match directory {
+        Some(id) if !matches!(reply.status, 200..=299 | 500 | 503) => {
+            let of_root = directory::of_roots().filter(directory::Column::Id.eq(id));
+            of_root.into_tuple::<Uuid>().one(identity.database.read()).await?.is_some()
+        }
+        _ => false,
+    };
+    identity.scim_requests.count(directory.filter(|_| !is_own_matter), reply.status);
     let location =
         |id: Uuid| format!("{}/{}/{id}", base_url(identity), scim::target(&request.path).0);
     Ok(AnswerScimRequestResponse {

@@ -42,6 +42,16 @@ impl Update<'_> {
         written: &mut Written,
     ) -> Result<(), Refusal> {
         let directory = self.directory.id;
+        if self.reaches_only_root(account) {
+            written.detail =
+                "The account is not suspended, but its memberships in the organisation are.";
+            // A provider that repeats itself must not overrule an administrator who has resumed them.
+            if self.before.is_none_or(|before| before.active) {
+                self.give_up_unused(account).await?;
+                self.report_root_leaver(account.id).await?;
+            }
+            return Ok(());
+        }
         if directory_domain::holder(self.tx, account)
             .await?
             .is_some_and(|holder| holder != directory)
@@ -162,6 +172,10 @@ impl Update<'_> {
             else {
                 continue;
             };
+            if self.reaches_only_root(&account) && !account.is_active_at(directory) {
+                self.report_root_leaver(account.id).await?;
+                continue;
+            }
             if account.is_platform_owner
                 || account.is_deactivated_by(directory)
                 || !domain_claim::may_act(self.tx, directory, &account).await?

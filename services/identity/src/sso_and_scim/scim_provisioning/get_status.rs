@@ -11,17 +11,15 @@ use super::base_url;
 use crate::{
     Identity,
     entity::{
-        directory,
         scim_request::{self, MAX_LOGGED_SCIM_REQUESTS},
         scim_token, scim_user,
         user::{self, Cause},
     },
     error::Error,
-    foundation::permissions::require_owner,
+    foundation::directory_managers::find_managed,
 };
 
-/// Returns the valid tokens, the number of users and the request log of a directory. Only the platform owner may do
-/// this.
+/// Returns the valid tokens, the number of users and the request log of a directory. Needs a manager.
 pub(crate) async fn get_status(
     identity: &Identity,
     caller: &Caller,
@@ -29,10 +27,9 @@ pub(crate) async fn get_status(
 ) -> Result<GetScimStatusResponse, Error> {
     let GetScimStatusRequest { directory_id } = request;
     let id = Fields::only("directory_id", parse_id(&directory_id))?;
-    require_owner(identity, caller).await?;
+    find_managed(identity, caller, id).await?;
 
     let database = identity.database.read();
-    directory::by_id(id).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let tokens = scim_token::Entity::find().filter(scim_token::Column::DirectoryId.eq(id));
     let mut tokens = tokens.all(database).await?;
     tokens.retain(|it| it.is_valid(identity.clock.now()));

@@ -9,6 +9,8 @@
 //! | waits for an account in use that has no active user | there, even after a rename |
 //! | has a free address, or that of an unused account without an active user | a new account, or that one |
 //! | has the address of any other account | it waits |
+//!
+//! A root's own directory also waits for each account that [is closed](Update::is_closed) to it.
 
 use kernel::EmailAddress;
 use sea_orm::EntityTrait as _;
@@ -37,6 +39,13 @@ pub(super) enum Place {
 impl Update<'_> {
     /// Chooses the place, and locks its account. `own` is the account that holds the user so far.
     pub(super) async fn find_place(&self, own: Option<&Candidate>) -> Result<Place, Refusal> {
+        Ok(match self.choose_place(own).await? {
+            Place::At(target) if self.is_closed(&target.account).await? => Place::Waiting(target),
+            place => place,
+        })
+    }
+
+    async fn choose_place(&self, own: Option<&Candidate>) -> Result<Place, Refusal> {
         let stay = || own.cloned().map_or(Place::New, Place::At);
         if let Some(own) = own {
             if !self.after.active {
@@ -64,6 +73,12 @@ impl Update<'_> {
             return Ok(Place::Waiting(wanted));
         }
         let Some(holder) = self.lock_holder(&self.address()?).await? else { return Ok(stay()) };
+        // A root's directory must not learn which address is the owner's.
+        if self.is_closed(&holder.account).await?
+            || self.directory.root_id.is_some() && !self.after.active
+        {
+            return Ok(Place::Waiting(holder));
+        }
         refuse_owner(&holder)?;
         Ok(match holder.account.status {
             // The account may be a successor's, so an inactive user gets none by its address.
@@ -124,12 +139,12 @@ impl Update<'_> {
             || own.has_active_user() && own.account.is_active_at(self.directory.id) && !has_changed)
     }
 
-    /// Returns true if the holder or the platform owner has said that this account is the user's.
+    /// Returns true if the holder or a manager has said that this account is the user's.
     async fn is_granted(&self, own: &Candidate) -> Result<bool, Refusal> {
         Ok(self.find_granted().await? == Some(own.account.id))
     }
 
-    async fn find_granted(&self) -> Result<Option<kernel::Uuid>, Refusal> {
+    pub(super) async fn find_granted(&self) -> Result<Option<kernel::Uuid>, Refusal> {
         if let Write::Bind { account, .. } = self.write {
             return Ok(Some(account));
         }
@@ -157,7 +172,7 @@ impl Update<'_> {
         Ok(None)
     }
 
-    /// Returns true if the platform owner has said that this user and the account's bound one are the same person.
+    /// Returns true if a manager has said that this user and the account's bound one are the same person.
     ///
     /// A provider that has created a user again may never send the earlier one, not even to deactivate it.
     async fn replaces_user_of(&self, account: &user::Model) -> Result<bool, Refusal> {

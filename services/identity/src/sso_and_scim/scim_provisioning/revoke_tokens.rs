@@ -1,20 +1,15 @@
 use api::identity::v1::{RevokeScimTokensRequest, RevokeScimTokensResponse};
 use kernel::{Fields, parse_id};
-use sea_orm::{ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 use service::Caller;
 
 use crate::{
     Identity,
-    entity::{
-        directory,
-        scim_token::{Column, Entity, REVOKED},
-    },
+    entity::{directory, scim_token},
     error::Error,
-    foundation::directory_changes,
-    foundation::permissions::require_owner,
+    foundation::{directory_changes, directory_managers::find_managed},
 };
 
-/// Revokes all SCIM tokens of a directory. Its users and groups stay. Only the platform owner may do this.
+/// Revokes all SCIM tokens of a directory. Its users and groups stay. Needs a manager.
 ///
 /// The hashes stay, so that a provider that still sends such a token is noticed.
 ///
@@ -26,19 +21,11 @@ pub(crate) async fn revoke_tokens(
 ) -> Result<RevokeScimTokensResponse, Error> {
     let RevokeScimTokensRequest { directory_id } = request;
     let id = Fields::only("directory_id", parse_id(&directory_id))?;
-    require_owner(identity, caller).await?;
+    find_managed(identity, caller, id).await?;
 
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
-    let is_unrevoked =
-        Condition::any().add(Column::ExpiresAt.is_null()).add(Column::ExpiresAt.gt(REVOKED));
-    let revoked = Entity::update_many()
-        .col_expr(Column::ExpiresAt, Expr::value(REVOKED))
-        .filter(Column::DirectoryId.eq(id))
-        .filter(is_unrevoked)
-        .exec(&*tx)
-        .await?;
-    if revoked.rows_affected > 0 {
+    if scim_token::revoke_all(&tx, id).await? {
         directory_changes::save_change(identity, &tx, caller, row, "scim_tokens_revoked").await?;
         tx.commit().await?;
     }

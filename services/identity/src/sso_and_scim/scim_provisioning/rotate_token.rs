@@ -15,8 +15,7 @@ use crate::{
         scim_token::{self, Column, Entity, REVOKED},
     },
     error::Error,
-    foundation::directory_changes,
-    foundation::permissions::require_owner,
+    foundation::{directory_changes, directory_managers::find_managed},
 };
 
 /// Time for which a replaced SCIM token can stay valid.
@@ -27,7 +26,7 @@ const MAX_REVOKED_SCIM_TOKENS: u64 = 4;
 
 /// Issues a SCIM token for a directory. The previous one works until the overlap ends, and an older one stops at once.
 ///
-/// Only the platform owner may do this, because the token reaches every account at the directory's domains.
+/// Needs a manager, because the token reaches every account at the directory's domains.
 ///
 /// Event: `identity.directory.changed.v1`.
 pub(crate) async fn rotate_token(
@@ -40,13 +39,16 @@ pub(crate) async fn rotate_token(
     let id = fields.read("directory_id", parse_id(&directory_id));
     let overlap = fields.read("overlap", overlap.map_or(Ok(DEFAULT_OVERLAP), parse_overlap));
     let (Some(id), Some(overlap)) = (id, overlap) else { return Err(Error::Invalid(fields)) };
-    require_owner(identity, caller).await?;
+    find_managed(identity, caller, id).await?;
 
     let secret = format!("{}{}", tokens::PREFIX, kernel::random_secret());
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
     if row.is_draft() {
         return Err(Error::DirectoryIsDraft);
+    }
+    if row.is_off {
+        return Err(Error::DirectoryOff);
     }
     let now = identity.clock.now();
     let is_earlier =

@@ -23,7 +23,7 @@ use crate::{
         scim_user::{self, Column, Model, caseless_hash},
         user,
     },
-    foundation::{bindings::Candidate, events::Actor},
+    foundation::{bindings::Candidate, events::Actor, standings::Standings},
 };
 
 const USER_NAME_TAKEN: scim::Error = scim::Error::uniqueness("Another user has this userName.");
@@ -50,6 +50,8 @@ pub(super) struct Update<'a> {
     pub tx: &'a Transaction,
     pub directory: &'a directory::Model,
     pub domains: &'a [String],
+    /// For a root's own directory: the standings of the accounts that this write may take.
+    pub standings: &'a Standings,
     pub write: Write<'a>,
     /// `None` for a new user.
     pub before: Option<&'a scim::User>,
@@ -77,6 +79,8 @@ enum Attempt {
     Done(Box<Written>),
     /// This account still has the groups of an earlier user, which the provider would never remove.
     Ungroup(Uuid),
+    /// The write needs the standings of these accounts in this root.
+    Ask(Uuid, Vec<Uuid>),
     /// Another request has just created the account.
     Again,
 }
@@ -84,9 +88,10 @@ enum Attempt {
 /// Stores a user, all or nothing.
 pub(super) async fn run(call: &Call<'_>, write: Write<'_>) -> Result<Written, Refusal> {
     let mut ungrouped = None;
-    for _ in 0..5 {
+    let mut standings = Standings::default();
+    for _ in 0..6 {
         let tx = call.identity.database.begin().await?;
-        match Box::pin(attempt(call, &tx, write, ungrouped)).await? {
+        match Box::pin(attempt(call, &tx, write, ungrouped, &standings)).await? {
             Attempt::Done(mut written) => {
                 tx.commit().await?;
                 call.identity.mark_ended(&written.ended).await;
@@ -102,6 +107,10 @@ pub(super) async fn run(call: &Call<'_>, write: Write<'_>) -> Result<Written, Re
                 groups::leave_groups(call.identity, call.directory, account).await?;
                 ungrouped = Some(account);
             }
+            Attempt::Ask(root, accounts) => {
+                drop(tx);
+                standings.add(call.identity, root, &accounts).await?;
+            }
             Attempt::Again => {}
         }
     }
@@ -113,6 +122,7 @@ async fn attempt(
     tx: &Transaction,
     write: Write<'_>,
     ungrouped: Option<Uuid>,
+    standings: &Standings,
 ) -> Result<Attempt, Refusal> {
     let (directory, domains) = lock_directory(tx, call.directory).await?;
     let (own, before, mut after) = match write {
@@ -134,7 +144,20 @@ async fn attempt(
     let keeps_user_name = require_user_name(call, tx, before.as_ref(), &mut after).await?;
     let before = before.as_ref();
     let domains = &domains;
-    let update = Update { call, tx, directory: &directory, domains, write, before, after: &after };
+    let update = Update {
+        call,
+        tx,
+        directory: &directory,
+        domains,
+        standings,
+        write,
+        before,
+        after: &after,
+    };
+    let unasked = update.find_unasked(own.as_ref()).await?;
+    if let Some(root) = directory.root_id.filter(|_| !unasked.is_empty()) {
+        return Ok(Attempt::Ask(root, unasked));
+    }
 
     let mut written = match update.find_place(own.as_ref()).await? {
         Place::Waiting(wanted) => update.wait(own.clone(), &wanted).await?,

@@ -64,7 +64,7 @@ impl Update<'_> {
         }
         let mut written = Written {
             row: self.row(own.record.as_ref(), id)?,
-            detail: "The user waits until the account's holder signs in, or the platform owner decides.",
+            detail: "The user waits until the account's holder signs in, or an administrator decides.",
             ..Written::default()
         };
         let is_in_place = id == wanted.account.id;
@@ -196,7 +196,12 @@ pub(super) async fn match_freed(identity: &Identity) -> Result<bool, DbErr> {
         .filter(
             Expr::col(user::Column::Email.as_column_ref()).equals(Column::WaitsFor.as_column_ref()),
         )
-        .filter(user::Column::Status.ne(Status::Invited));
+        // A root's directory also waits for an account that is only invited.
+        .filter(
+            user::Column::Status
+                .ne(Status::Invited)
+                .or(Column::DirectoryId.in_subquery(directory::of_roots().into_query())),
+        );
     let due = scim_user::Entity::find()
         .filter(Column::WaitsFor.is_not_null())
         .filter(Column::IsActive.eq(true))

@@ -16,7 +16,9 @@ use crate::{
     Organisations,
     directory_groups::groups::{cleanup, reconciler},
     entity::{
-        directory, invitation, person,
+        directory, invitation,
+        organisation::PLATFORM,
+        person,
         repair::{self, Kind},
     },
     foundation::{
@@ -266,7 +268,7 @@ impl<'a> AccountRead<'a> {
             let has_left = before.email != after.email
                 && !before.is_email_unverified
                 && !domain.is_empty()
-                && directory::has_domain(&change, domain).await?;
+                && directory::has_domain(&change, PLATFORM, domain).await?;
             let was_foreign = has_left || event.map_or(is_corrected, |it| it.was_address_foreign);
             if !self.is_conflict && was_foreign {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;

@@ -6,8 +6,11 @@ use api::organisation::v1::AuditRecord;
 use kernel::{AuditAction, AuditReason, DetailKind, Uuid, parse_id};
 
 use super::loss::{Loss, Task};
-use crate::foundation::audit::write::{FORMER_MEMBER, INVITEE};
-use crate::{domain::role::BuiltIn, entity::organisation::PLATFORM};
+use crate::{
+    domain::role::BuiltIn,
+    entity::organisation::PLATFORM,
+    foundation::audit::write::{FORMER_MEMBER, INVITEE},
+};
 
 /// The effect of a record on a [`Loss`].
 pub(super) enum Effect {
@@ -124,8 +127,8 @@ pub(super) fn effects(
         DirectoriesDelete => {
             vec![(Loss::DirectoryDeletion(id), Make), (task(Task::NewDirectory), Undo)]
         }
-        // After a restore, the domain is a work domain again, which opens nothing.
-        DirectoriesUpdate if has_field(&["released_domain"]) => Vec::new(),
+        // After a restore, the domain is a work domain again, or unconfirmed, which opens nothing.
+        DirectoriesUpdate if has_field(&["released_domain", "confirmed_domain"]) => Vec::new(),
         DirectoriesUpdate if has_field(&["scim_tokens_revoked"]) => make(Loss::ScimTokens(id)),
         DirectoriesUpdate if has_field(&["scim_token"]) => {
             make(task(Task::Secret("SCIM token of directory")))

@@ -85,6 +85,8 @@ async fn find_directories(
     ids.union(UnionType::Distinct, mapped.into_query());
     let rows = directory::Entity::find()
         .filter(directory::Column::Id.in_subquery(ids))
+        // The root's own directories go with it.
+        .filter(directory::Column::RootId.is_null())
         .order_by_asc(directory::Column::Id)
         .limit(MAX_PREVIEWED_DIRECTORIES);
     let name = |it: directory::Model| ProvisioningDirectory {

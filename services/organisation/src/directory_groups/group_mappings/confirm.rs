@@ -8,12 +8,11 @@ use super::{
     store::{self, Target},
 };
 use crate::{
-    Organisations,
-    error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    Organisations, directory_groups::managers::require_mapping_manager, error::Error,
+    foundation::call::Call,
 };
 
-/// Enables a mapping that a move has disabled, with the checks of a new one. Only the platform owner may do this.
+/// Enables a mapping that a move has disabled, with the checks of a new one. Needs a manager.
 ///
 /// The mapping keeps its group. Without one, it gets the group that has its name now.
 pub(crate) async fn confirm(
@@ -25,7 +24,7 @@ pub(crate) async fn confirm(
     let id = Fields::only("id", parse_id(&id))?;
 
     let change = service.begin(call).await?;
-    require_operator(&change, call, change.now).await?;
+    require_mapping_manager(&change, call, id, change.now).await?;
     let before = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, before.row.version) {
         return Err(Error::EtagMismatch);

@@ -7,15 +7,16 @@ use super::{
 };
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::directory,
     error::Error,
     foundation::{
         call::Call,
-        resource_keys::{self, GROUP_MAPPING, require_operator},
+        resource_keys::{self, GROUP_MAPPING},
     },
 };
 
-/// Maps a group to roles. Only the operator may do this, within their grant ceiling.
+/// Maps a group to roles. Needs a manager, within their grant ceiling.
 ///
 /// The organisation's approval policy does not apply: the directory decides who is in the group.
 pub(crate) async fn create(
@@ -34,7 +35,7 @@ pub(crate) async fn create(
     };
 
     let change = service.begin(call).await?;
-    require_operator(&change, call, change.now).await?;
+    require_manager(&change, call, directory, change.now).await?;
     if !directory::lock(&change, directory).await? {
         return Err(Error::DirectoryNotFound);
     }

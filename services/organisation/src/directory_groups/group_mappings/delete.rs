@@ -3,12 +3,11 @@ use kernel::{Fields, parse_id};
 
 use super::store;
 use crate::{
-    Organisations,
-    error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    Organisations, directory_groups::managers::require_mapping_manager, error::Error,
+    foundation::call::Call,
 };
 
-/// Deletes a mapping. The members of its group lose what only it gave. Only the platform owner may do this.
+/// Deletes a mapping. The members of its group lose what only it gave. Needs a manager.
 pub(crate) async fn delete(
     service: &Organisations,
     call: &Call,
@@ -18,7 +17,7 @@ pub(crate) async fn delete(
     let id = Fields::only("id", parse_id(&id))?;
 
     let change = service.begin(call).await?;
-    require_operator(&change, call, change.now).await?;
+    require_mapping_manager(&change, call, id, change.now).await?;
     let mut found = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, found.row.version) {
         return Err(Error::EtagMismatch);

@@ -7,7 +7,7 @@ use kernel::{AuditAction, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    directory_groups::groups::parse_name,
+    directory_groups::{groups::parse_name, managers::rights_to_grant},
     domain::{
         permission::Permission,
         rights::ReservedRoles,
@@ -94,10 +94,12 @@ impl Draft {
         &self,
         call: &Call,
         change: &Change<'_>,
+        directory: Uuid,
         before: Option<&group_mapping::Model>,
     ) -> Result<Holding, Error> {
         organisation::lock_roles(change, self.organisation, false).await?;
-        let mut rights = call.rights(change, self.organisation, change.now).await?;
+        let mut rights =
+            rights_to_grant(change, call, directory, self.organisation, change.now).await?;
         if self.is_narrowing {
             rights = rights.for_action(AuditAction::MembersUpdate);
         }

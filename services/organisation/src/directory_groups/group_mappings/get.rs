@@ -4,13 +4,11 @@ use sea_orm::EntityTrait as _;
 
 use super::view;
 use crate::{
-    Organisations,
-    entity::group_mapping,
-    error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    Organisations, directory_groups::managers::require_mapping_manager, entity::group_mapping,
+    error::Error, foundation::call::Call,
 };
 
-/// Returns a mapping. Only the operator may do this.
+/// Returns a mapping. Needs a manager.
 pub(crate) async fn get(
     service: &Organisations,
     call: &Call,
@@ -19,7 +17,7 @@ pub(crate) async fn get(
     let GetGroupMappingRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
     let database = service.database.read();
-    require_operator(database, call, service.clock.now()).await?;
+    require_mapping_manager(database, call, id, service.clock.now()).await?;
     let found = group_mapping::Entity::find_by_id(id).one(database).await?;
     let mapping = view::one(database, found.ok_or(Error::GroupMappingNotFound)?).await?;
     Ok(GetGroupMappingResponse { group_mapping: Some(mapping) })

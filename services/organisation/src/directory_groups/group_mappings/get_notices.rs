@@ -8,6 +8,7 @@ use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     domain::permission::Permission,
     entity::{
         directory,
@@ -25,7 +26,7 @@ const ENTRIES: u64 = 100;
 
 /// Returns mass removals, roots without an owner, and the changes of mappings that can be undone.
 ///
-/// Needs `users.manage` at the platform.
+/// Needs `users.manage` at the platform, or a manager of the one directory.
 pub(crate) async fn get_notices(
     service: &Organisations,
     call: &Call,
@@ -35,21 +36,30 @@ pub(crate) async fn get_notices(
     let mut fields = Fields::default();
     let only = fields.read_optional("directory_id", &directory_id, parse_id).ok_or(fields)?;
     let database = service.database.read();
-    service.rights(call, database, PLATFORM).await?.require_at_known(Permission::UsersManage)?;
-
     let now = service.clock.now();
+    let as_staff =
+        service.rights(call, database, PLATFORM).await?.require_at_known(Permission::UsersManage);
+    let own_root = match (as_staff, only) {
+        (Ok(()), _) => None,
+        (Err(denied), None) => return Err(denied.into()),
+        (Err(denied), Some(id)) => match require_manager(database, call, id, now).await {
+            Err(Error::ScopeMissing(_)) => return Err(denied.into()),
+            outcome => outcome?,
+        },
+    };
+
     let queued = group_queue::Entity::find().filter(is(group_queue::Column::DirectoryId, only));
     Ok(GetDirectoryNoticesResponse {
         mass_removals: mass_removals(database, only, now).await?,
-        ownerless_organisations: ownerless(database, only, now).await?,
+        ownerless_organisations: ownerless(database, only, own_root, now).await?,
         mapping_changes: changes(database, only, now).await?,
         pending_changes: i32::try_from(queued.count(database).await?).unwrap_or(i32::MAX),
     })
 }
 
-/// Returns the condition that a column has this directory, if there is one.
-fn is(column: impl ColumnTrait, directory: Option<Uuid>) -> Condition {
-    Condition::all().add_option(directory.map(|id| column.eq(id)))
+/// Returns the condition that a column has this identifier, if there is one.
+fn is(column: impl ColumnTrait, id: Option<Uuid>) -> Condition {
+    Condition::all().add_option(id.map(|id| column.eq(id)))
 }
 
 async fn mass_removals(
@@ -76,10 +86,13 @@ async fn mass_removals(
 async fn ownerless(
     connection: &db::Connection,
     only: Option<Uuid>,
+    own_root: Option<Uuid>,
     now: Time,
 ) -> Result<Vec<OwnerlessOrganisation>, DbErr> {
     use ownerless_root::Column;
     let rows = ownerless_root::open(connection, now).filter(is(Column::DirectoryId, only));
+    // A leaver may have owned another tenant, of which a root must not learn.
+    let rows = rows.filter(is(Column::OrganisationId, own_root));
     let rows = rows.order_by_desc(Column::Since).limit(ENTRIES).all(connection).await?;
     let ids = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
     let mut names = organisation::names(connection, &ids).await?;

@@ -5,12 +5,13 @@ use kernel::{Fields, parse_id};
 use super::view;
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::group_mapping::{self, Column},
     error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    foundation::call::Call,
 };
 
-/// Lists the mappings of a directory, in the order of their creation. Only the operator may do this.
+/// Lists the mappings of a directory, in the order of their creation. Needs a manager.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -24,7 +25,7 @@ pub(crate) async fn list(
         return Err(Error::Invalid(fields));
     };
     let database = service.database.read();
-    require_operator(database, call, service.clock.now()).await?;
+    require_manager(database, call, directory, service.clock.now()).await?;
 
     let rows = page.apply(group_mapping::of(directory), None::<Column>, Column::Id);
     let page = page.cut(rows.all(database).await?, |row| row.id);

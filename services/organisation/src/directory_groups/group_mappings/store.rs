@@ -62,7 +62,7 @@ pub(super) async fn save(
 ) -> Result<(GroupMapping, MappingImpact), Error> {
     let Target { id, directory, group, before, is_disabled } = target;
     let connection = change.connection();
-    let holding = draft.check(call, change, before.as_ref()).await?;
+    let holding = draft.check(call, change, directory, before.as_ref()).await?;
     let row = Model {
         id,
         directory_id: directory,

@@ -5,7 +5,10 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelud
 use super::store;
 use crate::{
     Organisations,
-    directory_groups::groups::provisioned,
+    directory_groups::{
+        groups::provisioned,
+        managers::{require_mapping_manager, rights_to_grant},
+    },
     domain::permission::Permission,
     entity::{
         group_mapping, group_member, organisation,
@@ -15,7 +18,6 @@ use crate::{
     foundation::{
         call::Call,
         grants::{entitlements, roles_from_groups},
-        resource_keys::require_operator,
     },
     shared_rules::consequences::{self, Cause},
 };
@@ -23,7 +25,7 @@ use crate::{
 /// People whom the answer to a takeover of direct roles names. More are only counted.
 const MAX_TAKEOVER_NAMES: u64 = 100;
 
-/// Makes the direct roles that a mapping gives too count as given by its group. Only the platform owner may do this.
+/// Makes the direct roles that a mapping gives too count as given by its group. Needs a manager.
 ///
 /// It concerns the group's active members, and takes no right away until they leave.
 pub(crate) async fn take_over(
@@ -36,19 +38,21 @@ pub(crate) async fn take_over(
 
     let change = service.begin(call).await?;
     let connection = change.connection();
-    require_operator(&change, call, change.now).await?;
+    require_mapping_manager(&change, call, id, change.now).await?;
     let found = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, found.row.version) {
         return Err(Error::EtagMismatch);
     }
     let place = found.row.organisation_id;
     organisation::lock_roles(&change, place, false).await?;
-    call.rights(&change, place, change.now).await?.require(Permission::MembersUpdate)?;
+    let directory = found.row.directory_id;
+    rights_to_grant(&change, call, directory, place, change.now)
+        .await?
+        .require(Permission::MembersUpdate)?;
     let given = entitlements::read(connection, group_mapping::Entity::find_by_id(id)).await?.pop();
     let Some(given) = given else { return Ok(TakeOverDirectRolesResponse::default()) };
 
     let roles = given.holding.role_ids();
-    let directory = found.row.directory_id;
     let active = person::Entity::find()
         .filter(Column::UserId.in_subquery(group_member::users_of([given.group])))
         .filter(Column::ProvisionedBy.eq(directory))

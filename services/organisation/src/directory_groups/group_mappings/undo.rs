@@ -11,18 +11,16 @@ use super::{
 };
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::{
         directory, group,
         group_mapping_change::{self, Column, Entity},
     },
     error::Error,
-    foundation::{
-        call::Call,
-        resource_keys::{GROUP_MAPPING, require_operator},
-    },
+    foundation::{call::Call, resource_keys::GROUP_MAPPING},
 };
 
-/// Restores a mapping to what it was before a change, with the checks of a new one. Only the platform owner may do this.
+/// Restores a mapping to what it was before a change, with the checks of a new one. Needs a manager.
 ///
 /// The present members of the group get the roles, so a person who has left since does not return. A deleted
 /// mapping gets its key back, unless another one has taken it. It never looks for a group by name, which may be
@@ -37,9 +35,9 @@ pub(crate) async fn undo(
 
     let change = service.begin(call).await?;
     let connection = change.connection();
-    require_operator(&change, call, change.now).await?;
     let found = group_mapping_change::latest(change.now).filter(Column::Id.eq(id));
     let directory = found.clone().one(connection).await?.map(|it| it.directory_id);
+    require_manager(&change, call, directory.unwrap_or_default(), change.now).await?;
     let directory = directory.ok_or(Error::GroupMappingNotFound)?;
     directory::lock(&change, directory).await?;
     let found = found.one(connection).await?.ok_or(Error::GroupMappingNotFound)?;

@@ -6,12 +6,11 @@ use super::{
     store::{self, Target},
 };
 use crate::{
-    Organisations,
-    error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    Organisations, directory_groups::managers::require_mapping_manager, error::Error,
+    foundation::call::Call,
 };
 
-/// Changes the fields of a mapping that the mask names. Only the operator may do this, within their grant ceiling.
+/// Changes the fields of a mapping that the mask names. Needs a manager, within their grant ceiling.
 ///
 /// While `group_name` stays, so does the group, even if the directory has renamed it. With `group_id` in the mask,
 /// the name is looked up again. A disabled mapping stays disabled.
@@ -33,7 +32,7 @@ pub(crate) async fn update(
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
 
     let change = service.begin(call).await?;
-    require_operator(&change, call, change.now).await?;
+    require_mapping_manager(&change, call, id, change.now).await?;
     let before = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&wanted.etag, before.row.version) {
         return Err(Error::EtagMismatch);

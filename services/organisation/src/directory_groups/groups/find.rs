@@ -7,12 +7,13 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelud
 use super::{MAX_GROUP_MEMBERS, SCOPE, parse_text};
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::{
         group::{self, Column},
         group_member,
     },
     error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    foundation::call::Call,
 };
 
 /// Returns a page of a directory's groups. Needs the scope `groups.provision`, or the platform owner.
@@ -45,7 +46,7 @@ pub(crate) async fn find(
     };
     let database = service.database.read();
     if !call.has_scope(SCOPE) {
-        require_operator(database, call, service.clock.now()).await?;
+        require_manager(database, call, directory, service.clock.now()).await?;
     }
 
     let matching = group::of(directory)

@@ -7,15 +7,16 @@ use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::{
         group::{self, Column},
         group_mapping,
     },
     error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    foundation::call::Call,
 };
 
-/// Lists the groups of a directory by name, and says which are mapped. Only the platform owner may do this.
+/// Lists the groups of a directory by name, and says which are mapped. Needs a manager.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -30,7 +31,7 @@ pub(crate) async fn list(
         return Err(Error::Invalid(fields));
     };
     let database = service.database.read();
-    require_operator(database, call, service.clock.now()).await?;
+    require_manager(database, call, directory, service.clock.now()).await?;
 
     let mappings = group_mapping::of(directory).all(database).await?;
     let mapped = Vec::from_iter(mappings.iter().filter_map(|it| it.group_id));

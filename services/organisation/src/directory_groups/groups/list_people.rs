@@ -6,15 +6,16 @@ use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude
 use super::provisioned;
 use crate::{
     Organisations,
+    directory_groups::managers::require_manager,
     entity::{
         group, group_member,
         person::{self, Column},
     },
     error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    foundation::call::Call,
 };
 
-/// Lists the people whom a directory has provisioned, by address. Only the platform owner may do this.
+/// Lists the people whom a directory has provisioned, by address. Needs a manager.
 pub(crate) async fn list_people(
     service: &Organisations,
     call: &Call,
@@ -29,7 +30,7 @@ pub(crate) async fn list_people(
         return Err(Error::Invalid(fields));
     };
     let database = service.database.read();
-    require_operator(database, call, service.clock.now()).await?;
+    require_manager(database, call, directory, service.clock.now()).await?;
 
     let mut matching = person::Entity::find()
         .filter(Column::ProvisionedBy.eq(directory))

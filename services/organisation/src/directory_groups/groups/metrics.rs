@@ -11,7 +11,7 @@ use crate::{
 pub(crate) async fn measure(service: &Organisations) -> Result<(), DbErr> {
     let mass_removals = Gauge::new(
         "usher_directory_mass_removals",
-        "Directories that have had a mass removal within the last hour",
+        "Directories of the platform that have had a mass removal within the last hour",
     );
     let ownerless = Gauge::new(
         "usher_organisations_ownerless",
@@ -24,7 +24,12 @@ pub(crate) async fn measure(service: &Organisations) -> Result<(), DbErr> {
     let database = service.database.read();
     let now = service.clock.now();
     let is_recent = directory::Column::MassRemovalAt.gt(now - LOSS_RETENTION);
-    let count = directory::Entity::find().filter(is_recent).count(database).await?;
+    // A root's own directory is that root's to watch.
+    let count = directory::Entity::find()
+        .filter(is_recent)
+        .filter(directory::Column::RootId.is_null())
+        .count(database)
+        .await?;
     mass_removals.set(&[], count as f64);
     ownerless.set(&[], ownerless_root::open(database, now).count(database).await? as f64);
     let first = group_queue::Entity::find().order_by_asc(group_queue::Column::QueuedAt);

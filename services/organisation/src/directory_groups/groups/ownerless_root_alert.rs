@@ -21,7 +21,7 @@ pub(super) async fn owned_by(change: &Change<'_>, subject: Uuid) -> Result<Vec<U
 }
 
 /// Notes it if an organisation that has lost an owner is a root, and has no other.
-pub(super) async fn check_owner(
+pub(crate) async fn check_owner(
     change: &mut Change<'_>,
     directory: Uuid,
     id: Uuid,

@@ -17,7 +17,7 @@ impl Rights {
     /// [`Denied::AboveCeiling`] with the first role that has a permission which the subject lacks.
     pub(crate) fn require_to_hold(&self, roles: &Roles) -> Result<(), Denied> {
         let held = self.permissions();
-        let above = |role: &&Role| !self.given_by(role.id, role.permissions).is_subset_of(held);
+        let above = |role: &&Role| !self.needed_for(role).is_subset_of(held);
         match roles.iter().find(above) {
             Some(role) => Err(Denied::AboveCeiling(role.key.clone())),
             None => Ok(()),
@@ -41,7 +41,7 @@ impl Rights {
         }
         self.require_to_hold(roles)?;
         let lasting = self.permissions_until(until);
-        let above = |role: &&Role| !self.given_by(role.id, role.permissions).is_subset_of(lasting);
+        let above = |role: &&Role| !self.needed_for(role).is_subset_of(lasting);
         if let Some(role) = roles.iter().find(above) {
             return Err(Denied::TooLong(role.key.clone()));
         }
@@ -63,9 +63,7 @@ impl Rights {
         let may_grant =
             [InvitationsCreate, MembersUpdate, RolesManage].into_iter().any(|it| direct.allow(it));
         let lasting = direct.permissions_until(until);
-        let above = |role: &&Role| {
-            !may_grant || !self.given_by(role.id, role.permissions).is_subset_of(lasting)
-        };
+        let above = |role: &&Role| !may_grant || !self.needed_for(role).is_subset_of(lasting);
         roles.iter().find(above).map_or(Ok(()), |it| Err(Denied::OwnThroughGroup(it.key.clone())))
     }
 
@@ -111,6 +109,24 @@ impl Rights {
         } else {
             Ok(())
         }
+    }
+
+    /// Returns the same rights, with an owner's permissions for each role that has `sso.manage` at the root or above.
+    ///
+    /// They are the grant ceiling of a root's own directory. Its manager could sign in as an owner anyway.
+    pub(crate) fn for_directory(mut self) -> Self {
+        for held in &mut self.held {
+            if held.distance >= self.depth - 1 && held.permissions.contains(Permission::SsoManage) {
+                held.permissions = Permissions::all();
+            }
+        }
+        self
+    }
+
+    /// Returns the permissions that the grantor of a role needs. One with `sso.manage` counts like `owner`.
+    fn needed_for(&self, role: &Role) -> Permissions {
+        let given = self.given_by(role.id, role.permissions);
+        if given.contains(Permission::SsoManage) { Permissions::all() } else { given }
     }
 
     /// Returns the rights without the roles that groups have given.

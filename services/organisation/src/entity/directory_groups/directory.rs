@@ -14,6 +14,8 @@ pub(crate) struct Model {
     /// Separated by spaces. Empty if the directory was deleted.
     pub domains: String,
     pub display_name: String,
+    /// The root that manages the directory itself. `None` for one of the platform.
+    pub root_id: Option<Uuid>,
     pub mass_removal_at: Option<DateTimeUtc>,
     /// The number of people who had lost access in the hour before `mass_removal_at`.
     pub mass_removal_people: i32,
@@ -44,6 +46,7 @@ pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result
             Column::Version,
             Column::Domains,
             Column::DisplayName,
+            Column::RootId,
             Column::UncheckedAfter,
         ])
         .action_and_where(Expr::col((Entity, Column::Version)).lt(copy.version))
@@ -55,11 +58,27 @@ pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result
         .map(|rows| rows > 0)
 }
 
-/// Returns true if a directory has this domain.
-pub(crate) async fn has_domain(connection: &db::Connection, domain: &str) -> Result<bool, DbErr> {
+/// Returns true if a directory has this domain, and counts in a root: it is the platform's, or that root's own.
+pub(crate) async fn has_domain(
+    connection: &db::Connection,
+    root: Uuid,
+    domain: &str,
+) -> Result<bool, DbErr> {
     // With a limit, PostgreSQL would read the table and expect an early match.
-    let found = Entity::find().filter(db::has_word(connection, Column::Domains, domain));
+    let found = Entity::find()
+        .filter(db::has_word(connection, Column::Domains, domain))
+        .filter(Column::RootId.is_null().or(Column::RootId.eq(root)));
     Ok(found.count(connection).await? > 0)
+}
+
+/// Selects the directories that a root manages itself.
+pub(crate) fn of_root(root: Uuid) -> Select<Entity> {
+    Entity::find().filter(Column::RootId.eq(root)).filter(Column::Domains.ne(""))
+}
+
+/// Returns the root that manages a directory itself.
+pub(crate) async fn root_of(connection: &db::Connection, id: Uuid) -> Result<Option<Uuid>, DbErr> {
+    Ok(Entity::find_by_id(id).one(connection).await?.and_then(|found| found.root_id))
 }
 
 /// Locks a directory. Returns false if it is unknown or deleted.

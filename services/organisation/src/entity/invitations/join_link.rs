@@ -31,6 +31,8 @@ pub(crate) struct Model {
     pub created_at: DateTimeUtc,
     pub expires_at: DateTimeUtc,
     pub revoked_at: Option<DateTimeUtc>,
+    /// The directory whose people use the link by signing in. Such a link has no token, and is in no list.
+    pub directory_id: Option<Uuid>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -79,6 +81,11 @@ impl Model {
 /// Selects the links that are neither revoked nor expired.
 pub(crate) fn active(now: Time) -> Select<Entity> {
     Entity::find().filter(Column::RevokedAt.is_null()).filter(Column::ExpiresAt.gt(now))
+}
+
+/// Selects the links that have a token.
+pub(crate) fn shared() -> Select<Entity> {
+    Entity::find().filter(Column::DirectoryId.is_null())
 }
 
 /// Counts the uses of links, without the acceptances of the invitations in `except`. A link without any has no entry.

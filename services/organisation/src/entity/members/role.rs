@@ -1,6 +1,7 @@
 mod by_place;
 
 use api::organisation::v1 as proto;
+pub(crate) use by_place::{ByPlace, RoleSource, find_at_each};
 use kernel::{Fields, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, QuerySelect as _, QueryTrait as _,
@@ -18,8 +19,6 @@ use crate::{
         organisation::{self, PLATFORM},
     },
 };
-
-pub(crate) use by_place::{ByPlace, RoleSource, find_at_each};
 
 /// A role. It belongs to the platform (built-in roles), to a root organisation, or to an application.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -55,11 +54,11 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// Returns the `owner_id` of a built-in role: the platform, except that `helpdesk` and `auditor` own themselves.
+/// Returns the `owner_id` of a built-in role: the platform, except that the later ones own themselves.
 ///
-/// The rows of earlier releases have these owners.
+/// So the release before each does not offer it.
 pub(crate) fn owner_of(role: BuiltIn) -> Uuid {
-    if matches!(role, BuiltIn::Helpdesk | BuiltIn::Auditor) { role.id() } else { PLATFORM }
+    if role >= BuiltIn::Helpdesk { role.id() } else { PLATFORM }
 }
 
 /// Returns the permissions of a role. Those of a built-in role come from the code, not from its row.
@@ -130,17 +129,21 @@ impl Model {
 /// Selects the roles that can be granted at an organisation: the built-in ones and those of its root.
 ///
 /// A root's own `user` or `approver` takes the place of the built-in one. The platform can grant only some of
-/// the built-in roles ([`BuiltIn::can_be_given`]).
+/// the built-in roles ([`BuiltIn::can_be_given`]). Only a root with its own SSO has `sso-admin`.
 pub(crate) fn assignable_at(organisation: Uuid) -> Select<Entity> {
-    known_at(organisation, organisation == PLATFORM)
+    let has_sso = organisation::Entity::find_by_id(organisation)
+        .filter(organisation::Column::AllowsOwnSso.eq(true));
+    let sso_admin =
+        Column::OwnerId.eq(BuiltIn::SsoAdmin.id()).and(Expr::exists(has_sso.into_query()));
+    known_at(organisation, organisation == PLATFORM, Some(sso_admin))
 }
 
 /// Selects the roles that can be granted at a new child of an organisation. A child of the platform is a root.
 pub(crate) fn assignable_below(parent: Uuid) -> Select<Entity> {
-    known_at(parent, false)
+    known_at(parent, false, None)
 }
 
-fn known_at(organisation: Uuid, given_at_platform: bool) -> Select<Entity> {
+fn known_at(organisation: Uuid, given_at_platform: bool, further: Option<Expr>) -> Select<Entity> {
     let above = ancestor::chain(organisation);
     let own = Entity::find()
         .select_only()
@@ -155,10 +158,14 @@ fn known_at(organisation: Uuid, given_at_platform: bool) -> Select<Entity> {
         false => Column::OwnerId.in_subquery(above),
     };
     Entity::find()
-        .filter(is_known)
+        .filter(Condition::any().add(is_known).add_option(further))
         .filter(Column::IsApplicationRole.eq(false))
         .filter(Column::Id.is_not_in(others.map(BuiltIn::id)))
-        .filter(Column::OwnerId.ne(PLATFORM).or(Column::FoldedKey.not_in_subquery(own)))
+        .filter(
+            Column::Id
+                .is_not_in(BuiltIn::ALL.map(BuiltIn::id))
+                .or(Column::FoldedKey.not_in_subquery(own)),
+        )
 }
 
 /// Selects the custom roles of a root organisation.

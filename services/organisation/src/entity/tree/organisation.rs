@@ -1,4 +1,5 @@
 mod attributes;
+mod external_ids;
 mod inherited_branding;
 mod locks;
 pub(crate) mod reserved_roles;
@@ -14,6 +15,12 @@ use sea_orm::{
     entity::prelude::*, sea_query::SelectStatement,
 };
 
+pub(crate) use self::{
+    external_ids::{find_shared_external_id, has_external_id},
+    inherited_branding::{appearance, fill_time_zones, help_text, help_text_for_person},
+    locks::{lock_organisation, lock_roles, lock_roles_of_roots, lock_trees, lock_trees_shared},
+    suspension::{gives_access, is_not_suspended},
+};
 use crate::{
     domain::{
         invitation_policy::{InvitationPolicy, NodePolicy},
@@ -22,12 +29,6 @@ use crate::{
     },
     entity::{ancestor, sign_in_policy},
 };
-
-pub(crate) use inherited_branding::{appearance, fill_time_zones, help_text, help_text_for_person};
-pub(crate) use locks::{
-    lock_organisation, lock_roles, lock_roles_of_roots, lock_trees, lock_trees_shared,
-};
-pub(crate) use suspension::{gives_access, is_not_suspended};
 
 /// The platform: the node above all roots. Rights held there apply everywhere.
 ///
@@ -55,6 +56,8 @@ pub(crate) struct Model {
     pub external_id: String,
     /// True if creators of sub-organisations may give them their first external identifier. Only a root has it.
     pub delegates_external_ids: bool,
+    /// True if the root may manage its own directories. Only a root has it.
+    pub allows_own_sso: bool,
     /// The text of [`crate::domain::rights::ReservedRoles`]. Only a root has it.
     pub reserved_roles: String,
     /// The organisation whose archiving also archived this one: itself, or one above it.
@@ -194,6 +197,8 @@ impl Model {
             has_sub_organisations: false,
             external_id: self.external_id,
             delegates_external_ids: self.delegates_external_ids,
+            allows_own_sso: self.allows_own_sso,
+            may_manage_sso: false,
         }
     }
 }
@@ -295,31 +300,6 @@ pub(crate) async fn chains(
         chains.entry(row.organisation_id).or_default().extend(node);
     }
     Ok(chains)
-}
-
-/// Returns the condition that an organisation has this external identifier, which is not empty.
-pub(crate) fn has_external_id(external_id: &str) -> Expr {
-    // The constant lets the planner use the partial indexes.
-    let is_set = Column::ExternalId.into_expr().ne(Expr::Constant("".into()));
-    Column::ExternalId.eq(external_id).and(is_set)
-}
-
-/// Returns an organisation of another tree whose external identifier this organisation has too, or one below it.
-pub(crate) async fn find_shared_external_id(
-    connection: &db::Connection,
-    organisation: Uuid,
-    other_root: Uuid,
-) -> Result<Option<Model>, DbErr> {
-    let here = Entity::find()
-        .select_only()
-        .column(Column::ExternalId)
-        .filter(Column::Id.in_subquery(ancestor::subtree(organisation)))
-        .into_query();
-    let there = Entity::find()
-        .filter(Column::RootId.eq(other_root))
-        .filter(Column::ExternalId.ne(""))
-        .filter(Column::ExternalId.in_subquery(here));
-    there.one(connection).await
 }
 
 /// Returns the root of each organisation.

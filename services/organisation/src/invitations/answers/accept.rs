@@ -19,7 +19,10 @@ use crate::{
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Grantor},
-    members::memberships::accounts::{Account, account_of_invitee},
+    members::memberships::{
+        accounts::{Account, account_of_invitee},
+        bound_accounts::require_bound_above,
+    },
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
         offers::{self, join_links, recipient::fulfil_invitation},
@@ -56,8 +59,9 @@ pub(crate) async fn accept(
     let unlocked = invitation::Entity::find_by_id(id).one(database).await?;
     let unlocked = unlocked.ok_or(Error::InvitationNotFound)?;
     let sign_in_policy = sign_in_policy::at(database, unlocked.organisation_id).await?;
-    let needs_account =
-        sign_in_policy.refuses_password_accounts() || !is_link(service, &link_token, &unlocked);
+    let needs_account = sign_in_policy.refuses_password_accounts()
+        || unlocked.organisation_id == organisation::PLATFORM
+        || !is_link(service, &link_token, &unlocked);
     // The address in the access token may be out of date, so fetch the account from the identity service. Do that
     // before the transaction begins, so that no lock is held during a remote call.
     let account = match needs_account && unlocked.state == State::Pending {
@@ -85,6 +89,9 @@ pub(crate) async fn accept(
     call.set_organisation(accepted.organisation_id);
     join_links::expire_if_full(&change, accepted.join_link_id).await?;
     require_mailbox(service, &accepted, &link_token, account.as_ref())?;
+    if let Some(account) = &account {
+        require_bound_above(&change, account, accepted.organisation_id).await?;
+    }
     // Lock the inviter's rights, so that the inviter cannot be demoted between the check and the commit.
     let inviter =
         membership::lock_rights(&change, accepted.inviter_id, accepted.organisation_id, change.now)
@@ -172,7 +179,8 @@ async fn needs_directory(
     }
     // SSO is possible only if a directory serves the domain of the address.
     let domain = account.email.rsplit('@').next().unwrap_or_default();
-    Ok(directory::has_domain(connection, domain).await?)
+    let root = organisation::root(connection, accepted.organisation_id).await?;
+    Ok(directory::has_domain(connection, root, domain).await?)
 }
 
 /// Runs [`acceptance::evaluate`] for one invitation. `inviter` holds the inviter's rights.

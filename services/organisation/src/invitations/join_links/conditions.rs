@@ -18,7 +18,7 @@ use crate::{
     },
     error::Error,
     foundation::{facts, grants::ResolvedOffer},
-    invitations::answers::acceptance::inviter_recheck::resolve_all,
+    invitations::answers::acceptance::inviter_recheck::{grantor_of, resolve_all},
     shared_rules::offers::join_links::{require_plain_roles, require_to_offer},
 };
 
@@ -94,7 +94,7 @@ impl Conditions {
                 return Err(Error::ApplicationWithoutRedirect);
             }
         }
-        Ok(require_to_offer(offer, link.creator_kind.into(), creator)?)
+        Ok(require_to_offer(offer, grantor_of(&link.offer(), creator).kind, creator)?)
     }
 
     /// Returns the status of each link of the organisation. The number of queries does not depend on their number.

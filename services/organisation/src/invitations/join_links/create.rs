@@ -1,18 +1,18 @@
 use api::organisation::v1::{CreateJoinLinkRequest, CreateJoinLinkResponse, Invitation, JoinLink};
-use kernel::{AuditDetail, Duration, Fields, Malformed, parse_id};
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use kernel::{Duration, Fields, Malformed, parse_id};
+use sea_orm::entity::prelude::*;
 
-use super::{conditions::Conditions, view::build_protos};
+use super::{conditions::Conditions, offer, view::build_protos};
 use crate::{
     Organisations,
     domain::{invitation_policy::read_domains, permission::Permission},
     entity::{
-        join_link::{self, Column, Entity, Model},
+        join_link::{self, Column, Model},
         organisation,
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call},
-    invitations::{self, draft::read_link_lifetime, offer::Offer},
+    foundation::call::Call,
+    invitations::draft::read_link_lifetime,
     shared_rules::people,
 };
 
@@ -43,11 +43,7 @@ pub(crate) async fn create(
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let requested = Invitation { roles, application_id, application_roles, ..Default::default() };
-    let mut offer = Offer::default();
-    for field in ["roles", "application_id", "application_roles"] {
-        offer.read_field(field, &requested, service.clock.now(), &mut fields, "");
-    }
-    offer.check(&mut fields, "");
+    let mut offer = offer::read(service, &requested, &mut fields, "");
     let allowed_domains = read_domains(&mut fields, "allowed_domains", &allowed_domains);
     let max_uses = fields.read("max_uses", parse_uses(max_uses));
     let life = fields.read("life", life.map_or(Ok(DEFAULT_JOIN_LINK_LIFETIME), read_link_lifetime));
@@ -65,45 +61,29 @@ pub(crate) async fn create(
     organisation::lock_organisation(&change, organisation).await?;
     let rights = service.rights(call, &change, organisation).await?;
     let conditions = Conditions::read(service, &change, organisation).await?;
-    offer.require(
-        conditions.policy.required_fields().filter(|field| *field == "role"),
-        &mut fields,
-        "",
-    );
-    let resolved = offer.resolve(&change, organisation, &mut fields, "").await?;
+    let (link, resolved) =
+        offer::resolve(&change, &conditions, organisation, &mut offer, &mut fields, "").await?;
     let (Some(allowed_domains), Some(max_uses), Some(life), []) =
         (allowed_domains, max_uses, life, fields.violations())
     else {
         return Err(Error::Invalid(fields));
     };
     let link = Model {
-        id: service.clock.new_id(),
-        organisation_id: organisation,
         creator_id: call.subject,
         creator_kind: call.grantor_kind().into(),
-        roles: resolved.roles.to_string(),
-        application_id: offer.application,
-        application_roles: offer.named_access(&resolved).to_string(),
-        default_application_role: Some(offer.default_access(&resolved).to_string()),
         allowed_domains,
         max_uses,
-        created_at: change.now,
         expires_at: change.now + life,
-        revoked_at: None,
+        ..link
     };
     conditions.require(&link, &resolved, &rights)?;
     let active = join_link::active(change.now).filter(Column::OrganisationId.eq(organisation));
     if active.count(change.connection()).await? >= MAX_JOIN_LINKS {
         return Err(Error::TooManyJoinLinks);
     }
-    Entity::insert(link.clone().into_active_model())
-        .exec_without_returning(change.connection())
-        .await?;
     // The link's page and its emails name the creator, who may be unknown here so far.
     people::remember_caller(&change, call).await?;
-    let record =
-        invitations::with_offer(Record::of("join_link", link.id, organisation), &link.offer());
-    change.record(record.details(link.application_id.map(AuditDetail::Application))).await?;
+    offer::store(&change, &link).await?;
     let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
     // The answer for a retry is stored, and is returned without a check of rights. So it lacks the secret URL.
     let stored = join_link.clone().map(|link| JoinLink { url: String::new(), ..link });

@@ -1,13 +1,13 @@
 use api::organisation::v1::{ListJoinLinksRequest, ListJoinLinksResponse};
 use db::PageRequest;
 use kernel::{Fields, parse_id};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, QueryFilter as _};
 
 use super::view::build_protos;
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::join_link::{Column, Entity},
+    entity::join_link::{self, Column},
     error::Error,
     foundation::call::Call,
     invitations::inviters_own,
@@ -30,7 +30,7 @@ pub(crate) async fn list(
     let database = service.database.read();
     let rights = service.rights(call, database, organisation).await?;
     inviters_own::or_require(call, &rights, call.subject, Permission::InvitationsRead)?;
-    let mut rows = Entity::find().filter(Column::OrganisationId.eq(organisation));
+    let mut rows = join_link::shared().filter(Column::OrganisationId.eq(organisation));
     if !rights.allow(Permission::InvitationsRead) {
         rows = rows.filter(Column::CreatorId.eq(call.subject));
     }

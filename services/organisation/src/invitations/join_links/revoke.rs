@@ -1,20 +1,15 @@
 use api::organisation::v1::{RevokeJoinLinkRequest, RevokeJoinLinkResponse};
-use kernel::{AuditReason, Fields, parse_id};
-use sea_orm::{QueryOrder as _, entity::prelude::*};
+use kernel::{Fields, parse_id};
+use sea_orm::ColumnTrait as _;
 
-use super::{find_visible_to, view::build_protos};
+use super::{find_visible_to, open_offers::end_invitations, view::build_protos};
 use crate::{
     Organisations,
-    domain::{permission::Permission::InvitationsRevoke, rights::Rights},
-    entity::{
-        access_request,
-        invitation::{self, State},
-        join_link,
-    },
+    domain::permission::Permission::InvitationsRevoke,
+    entity::join_link,
     error::Error,
-    foundation::{audit::write::Record, call::Call, change::Change},
+    foundation::{audit::write::Record, call::Call},
     invitations::inviters_own,
-    shared_rules::consequences::{requests, settlement},
 };
 
 /// Ends a link, and its open invitations unless the caller keeps them. That also works for a link that has ended.
@@ -39,31 +34,11 @@ pub(crate) async fn revoke(
         change.record(crate::invitations::with_offer(record, &link.offer())).await?;
     }
     if revoke_invitations.unwrap_or(true) {
-        end_invitations(&change, call, &rights, id).await?;
+        // Somebody else may have become the inviter of one.
+        let may_end =
+            |inviter| inviters_own::or_require(call, &rights, inviter, InvitationsRevoke).is_ok();
+        end_invitations(&change, id, may_end).await?;
     }
     let join_link = build_protos(service, &change, vec![link], call, &rights).await?.pop();
     change.commit(RevokeJoinLinkResponse { join_link }).await
-}
-
-/// Revokes the pending invitations of a link, and withdraws the access requests of the accepted ones.
-async fn end_invitations(
-    change: &Change<'_>,
-    call: &Call,
-    rights: &Rights,
-    link: Uuid,
-) -> Result<(), DbErr> {
-    let all = invitation::Entity::find()
-        .filter(invitation::Column::JoinLinkId.eq(link))
-        .filter(invitation::Column::State.is_in([State::Pending, State::Accepted]))
-        .order_by_asc(invitation::Column::Id);
-    let mut offers = all.all(change.connection()).await?;
-    // Somebody else may have become the inviter of one.
-    offers.retain(|offer| {
-        inviters_own::or_require(call, rights, offer.inviter_id, InvitationsRevoke).is_ok()
-    });
-    let approvals = offers.iter().filter_map(|offer| offer.access_request_id);
-    let approvals = access_request::Column::Id.is_in(approvals);
-    offers.retain(|offer| offer.state == State::Pending);
-    settlement::revoke_each(change, offers, AuditReason::JoinLinkRevoked).await?;
-    requests::withdraw(change, approvals, AuditReason::JoinLinkRevoked).await
 }

@@ -51,6 +51,9 @@ pub(crate) async fn inspect_link(
         let chain = organisation::chain_with_platform(database, invitation.organisation_id).await?;
         answer.appearance = Some(organisation::appearance(&chain));
         answer.organisation_display_name = organisation_name;
+        if state == State::Pending {
+            answer.root_id = api::optional_id(chain.first().map(|own| own.root_id));
+        }
         answer.inviter_display_name = inviter_name;
     }
     if state == State::Pending {

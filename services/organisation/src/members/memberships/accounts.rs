@@ -32,6 +32,8 @@ pub(crate) struct Account {
     pub sign_up: Option<SignUp>,
     /// True if the person signs in at a directory.
     pub is_linked: bool,
+    /// The directories at which the person signs in, or that provision them.
+    pub directories: Vec<Uuid>,
     /// The time since which the person has had a password. `None` if they have none, or if it is not known.
     pub password_since: Option<Time>,
 }
@@ -81,6 +83,10 @@ async fn get_user(service: &Organisations, request: GetUserRequest) -> Result<Ac
         UserStatus::Active => Ok(Account {
             as_of: user.updated_at.as_ref().and_then(api::time),
             is_linked: !user.directory_id.is_empty(),
+            directories: [&user.directory_id, &user.provisioned_by_id]
+                .into_iter()
+                .flat_map(|id| kernel::parse_id(id))
+                .collect(),
             password_since: user.password_since.as_ref().and_then(api::time),
             email: user.email,
             is_email_unverified: user.email_unverified,

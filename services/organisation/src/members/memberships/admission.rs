@@ -5,7 +5,7 @@ use kernel::{Duration, PersonName, Time, Uuid, parse_id};
 
 use super::{
     accounts::{Account, account_of},
-    bound_service_accounts::{require_bound_above, require_credential_roles},
+    bound_accounts::{require_bound_above, require_credential_roles},
     consent::Addition,
 };
 use crate::{

@@ -1,9 +1,12 @@
 use api::organisation::v1::{GetSignInPolicyRequest, GetSignInPolicyResponse};
-use kernel::{Fields, parse_id};
+use db::DbErr;
+use kernel::{Fields, Time, Uuid, parse_id};
+use sea_orm::EntityTrait as _;
 
 use crate::{
     Organisations,
-    entity::{organisation, sign_in_policy},
+    domain::sign_in_policy::SignInPolicy,
+    entity::{membership, organisation, sign_in_policy},
     error::Error,
     foundation::call::Call,
 };
@@ -17,14 +20,22 @@ pub(crate) async fn get_sign_in_policy(
     call: &Call,
     request: GetSignInPolicyRequest,
 ) -> Result<GetSignInPolicyResponse, Error> {
-    let GetSignInPolicyRequest { user_id, organisation_id, show_help_text } = request;
+    let GetSignInPolicyRequest { user_id, organisation_id, show_help_text, only_root_id } = request;
     let mut fields = Fields::default();
     let user = fields.read("user_id", parse_id(&user_id));
     let joined = fields.read_optional("organisation_id", &organisation_id, parse_id);
-    let (Some(user), Some(joined)) = (user, joined) else { return Err(Error::Invalid(fields)) };
+    let only_root = fields.read_optional("only_root_id", &only_root_id, parse_id);
+    let (Some(user), Some(joined), Some(only_root)) = (user, joined, only_root) else {
+        return Err(Error::Invalid(fields));
+    };
     call.require_scope("clients.read").map_err(Error::ScopeMissing)?;
 
     let database = service.database.read();
+    if let Some(root) = only_root {
+        let sign_in_policy =
+            Some(of_root(database, user, joined, root, service.clock.now()).await?.into());
+        return Ok(GetSignInPolicyResponse { sign_in_policy, ..Default::default() });
+    }
     let demands =
         sign_in_policy::strictest_of(&service.database, user, service.clock.now()).await?;
     let mut policy = demands.policy();
@@ -41,4 +52,28 @@ pub(crate) async fn get_sign_in_policy(
         phone_demanded_by: demands.name_of_strictest(|it| it.phone),
         help_text,
     })
+}
+
+/// Returns what one root demands of a person. It demands nothing of staff, whom its directory cannot bind.
+async fn of_root(
+    connection: &db::Connection,
+    user: Uuid,
+    joined: Option<Uuid>,
+    root: Uuid,
+    now: Time,
+) -> Result<SignInPolicy, DbErr> {
+    if membership::Entity::find_by_id((user, organisation::PLATFORM))
+        .one(connection)
+        .await?
+        .is_some()
+    {
+        return Ok(SignInPolicy::default());
+    }
+    let mut policy = sign_in_policy::of_person(connection, user, now).await?.policy_in(root);
+    if let Some(joined) = joined
+        && organisation::root(connection, joined).await? == root
+    {
+        policy = policy.strictest(sign_in_policy::at(connection, joined).await?);
+    }
+    Ok(policy)
 }

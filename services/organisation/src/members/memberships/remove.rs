@@ -1,7 +1,8 @@
 use api::organisation::v1::{
-    MembershipBelow, OrganisationName, RemoveMembershipRequest, RemoveMembershipResponse,
+    LeaveRootRequest, LeaveRootResponse, MembershipBelow, OrganisationName,
+    RemoveMembershipRequest, RemoveMembershipResponse,
 };
-use kernel::AuditAction;
+use kernel::{AuditAction, Fields, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::{departure::end, parse_own_or_other_key};
@@ -13,6 +14,7 @@ use crate::{
     },
     entity::{
         access_request, ancestor, invitation,
+        invitation::InviterKind,
         membership::{self, Column},
         onboarding, organisation, reach, removal,
     },
@@ -139,6 +141,29 @@ pub(crate) async fn remove(
         withdrawn_request_count: i32::try_from(ended.requests).unwrap_or(i32::MAX),
     };
     change.commit(answer).await
+}
+
+/// Lets a person leave a root and all below it, who refuses its SSO and so has no session. Needs the scope `clients.read`.
+pub(crate) async fn leave_root(
+    service: &Organisations,
+    call: &Call,
+    request: LeaveRootRequest,
+) -> Result<LeaveRootResponse, Error> {
+    let LeaveRootRequest { root_id, user_id } = request;
+    let user = Fields::only("user_id", parse_id(&user_id))?;
+    call.require_scope("clients.read").map_err(Error::ScopeMissing)?;
+    let now = service.clock.now();
+    let person =
+        Call::of_inviter(service.database.read(), user, InviterKind::Person, call.action, now);
+    // Somebody who has never been a member has no copy here.
+    let Some(person) = person.await? else { return Ok(LeaveRootResponse {}) };
+    let request =
+        RemoveMembershipRequest { organisation_id: root_id, recursive: true, ..Default::default() };
+    let left = Box::pin(remove(service, &person, request)).await?;
+    if left.has_more || left.memberships_below.iter().any(|below| !below.is_removed) {
+        return Err(Error::EtagMismatch);
+    }
+    Ok(LeaveRootResponse {})
 }
 
 /// A person's pending invitations, and the number of their pending access requests, in a subtree.

@@ -2,8 +2,8 @@ use api::organisation::v1::{RestoreMembershipRequest, RestoreMembershipResponse}
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
-    accounts::account_of, bound_service_accounts::require_bound_above, departure::lock_holding,
-    parse_key, view, who_may_change::undo,
+    accounts::account_of, bound_accounts::require_bound_above, departure::lock_holding, parse_key,
+    view, who_may_change::undo,
 };
 use crate::{
     Organisations,

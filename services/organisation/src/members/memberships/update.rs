@@ -7,7 +7,7 @@ use kernel::{AuditAction, Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
 
 use super::{
-    bound_service_accounts::require_credential_roles,
+    bound_accounts::require_credential_roles,
     validity_fields::{AFTER_BEGINNING, read_moment},
     view,
     who_may_change::Rules,

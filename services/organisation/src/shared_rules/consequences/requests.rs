@@ -92,7 +92,7 @@ pub(crate) async fn close(change: &Change<'_>, request: &Model) -> Result<bool, 
 }
 
 /// Returns the condition that a request is a member's, at the organisation or below it.
-pub(super) fn is_below((requester, organisation): MemberKey) -> Expr {
+pub(crate) fn is_below((requester, organisation): MemberKey) -> Expr {
     let is_inside = Column::OrganisationId.in_subquery(ancestor::subtree(organisation));
     Column::RequesterId.eq(requester).and(is_inside)
 }

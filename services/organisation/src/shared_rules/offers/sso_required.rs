@@ -11,7 +11,9 @@ pub(super) async fn require_directory(
     email: &EmailAddress,
 ) -> Result<(), Error> {
     let domain = email.domain().to_owned();
-    if policy.refuses_password_accounts() && !directory::has_domain(connection, &domain).await? {
+    if policy.refuses_password_accounts()
+        && !directory::has_domain(connection, policy.root(), &domain).await?
+    {
         return Err(Error::PasswordAccountsRefused { domain });
     }
     Ok(())

@@ -68,6 +68,8 @@ pub(crate) async fn get(
     organisation.may_set_platform_attributes =
         organisation.root && platform_attributes::may_write(&rights);
     organisation.may_reserve_roles = organisation.root && reservation::may_change(&rights);
+    organisation.may_manage_sso =
+        organisation.allows_own_sso && rights.pass_check(Permission::SsoManage);
     organisation.may_suspend =
         organisation.root && call.may_bill(&rights, Permission::OrganisationsUpdate);
     if let [_, .., root] = chain.as_slice() {

@@ -15,7 +15,7 @@ use crate::{
         role::{BuiltIn, Role},
     },
     entity::{
-        ancestor, membership, membership_role,
+        ancestor, directory, membership, membership_role,
         organisation::{self, PLATFORM, chain},
         role,
     },
@@ -220,6 +220,12 @@ async fn refuse(
     let below_itself = after.iter().any(|node| node.id == moved.id);
     if below_itself || moved.parent_id == Some(plan.to()) {
         return Err(Error::MovePointless);
+    }
+    // A draft is not known here, and needs the setting to become active.
+    if moved.allows_own_sso
+        || moved.depth == 1 && directory::of_root(moved.id).exists(connection).await?
+    {
+        return Err(Error::RootHasSso);
     }
     let protected = protection::in_subtree(moved.id);
     let now = service.clock.now();

@@ -4,6 +4,7 @@ use api::organisation::v1::{
     Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
     UpdateOrganisationResponse,
 };
+use db::migration::{Feature, is_blocked};
 use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, parse_id, sort_key};
 use sea_orm::{Value, entity::prelude::*};
 use service::Event;
@@ -33,6 +34,7 @@ const PATHS: &[&str] = &[
     "display_name",
     "external_id",
     "delegates_external_ids",
+    "allows_own_sso",
     "invitation_policy",
     "invitation_policy.allowed_domains",
     "invitation_policy.approval_required",
@@ -80,6 +82,7 @@ pub(crate) async fn update(
         display_name,
         external_id,
         delegates_external_ids,
+        allows_own_sso,
         etag: expected,
         invitation_policy,
         appearance,
@@ -152,6 +155,10 @@ pub(crate) async fn update(
         let field = "organisation.delegates_external_ids";
         return Err(Fields::rejected(field, "only a root has this setting").into());
     }
+    if mask.has("allows_own_sso") && allows_own_sso != found.allows_own_sso {
+        require_to_allow_sso(&change, &rights, &found).await?;
+        columns.push((Column::AllowsOwnSso, allows_own_sso.into()));
+    }
     if let Some(external_id) = &external_id {
         let is_delegated = found.external_id.is_empty()
             && external_id::is_delegated(&change, found.root_id).await?;
@@ -194,6 +201,28 @@ pub(crate) async fn update(
     change
         .commit_unless(validate_only, UpdateOrganisationResponse { organisation: Some(answer) })
         .await
+}
+
+/// Requires that the platform changes `allows_own_sso`, and that of a root.
+async fn require_to_allow_sso(
+    change: &Change<'_>,
+    rights: &Rights,
+    found: &organisation::Model,
+) -> Result<(), Error> {
+    if found.depth != 1 {
+        return Err(Fields::rejected(
+            "organisation.allows_own_sso",
+            "only a root has this setting",
+        )
+        .into());
+    }
+    if !rights.allow_from(1, Permission::OrganisationsUpdate) {
+        return Err(Error::ScopeMissing("organisations.update at the platform"));
+    }
+    match is_blocked(change, Feature::CustomerSso).await? {
+        true => Err(Error::UpgradeInProgress),
+        false => Ok(()),
+    }
 }
 
 /// Checks a change of a locked organisation's attributes, and returns their column.

@@ -6,7 +6,12 @@ use testkit::saml::{EMAIL, FIRST, ISSUER, Visit, attribute, metadata};
 use super::*;
 
 /// Answers the request to which a page leads, as the provider's form does: without Usher's cookies.
-async fn answer(scene: &Scene, browser: &mut Browser, page: &Reply, groups: usize) -> Reply {
+pub(super) async fn answer(
+    scene: &Scene,
+    browser: &mut Browser,
+    page: &Reply,
+    groups: usize,
+) -> Reply {
     assert!(page.location.starts_with(ISSUER), "{page:?}");
     let now = scene.platform.clock.clone().map_or(Clock::System, Clock::Manual).now();
     let visit = Visit::of(&page.location, now);

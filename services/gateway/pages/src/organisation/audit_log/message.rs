@@ -192,6 +192,11 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         {
             "history-domain-released"
         }
+        ("directory", DirectoriesUpdate, _)
+            if detail(record, DetailKind::Field) == "confirmed_domain" =>
+        {
+            "history-domain-confirmed"
+        }
         ("user", UsersUpdate, _) => return account_update(record),
         ("group_mapping", GroupMappingsUpdate, _) => match state {
             "disabled" => "history-mapping-disabled",

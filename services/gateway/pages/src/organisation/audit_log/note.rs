@@ -80,7 +80,7 @@ fn settings(record: &AuditRecord) -> String {
             "has_directory_registration" | "registration_closed_at" => "has_registration",
             "default_role_id" => "default_role",
             // The sentence says it, and the next key is the domain.
-            "released_domain" => continue,
+            "released_domain" | "confirmed_domain" => continue,
             key => key,
         };
         let word = find_message(&format!("history-setting.{key}"));

@@ -107,7 +107,16 @@ mod tests {
     #[test]
     fn the_import_knows_each_role_name_that_an_export_writes() {
         for language in gateway_web::language::with_pages().filter(|it| it.has_console()) {
-            for key in ["owner", "admin", "approver", "user", "support", "helpdesk", "auditor"] {
+            for key in [
+                "owner",
+                "admin",
+                "approver",
+                "user",
+                "support",
+                "helpdesk",
+                "auditor",
+                "sso-admin",
+            ] {
                 for name in [language.role_name(key), language.application_role_name(key)] {
                     assert!(sheet::role_names(key).contains(&name.as_str()), "{name}");
                 }

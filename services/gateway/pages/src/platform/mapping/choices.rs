@@ -1,4 +1,7 @@
-use api::organisation::v1::{GroupMapping, ListApplicationsRequest, ListRolesRequest, Role};
+use api::{
+    identity::v1::Directory,
+    organisation::v1::{GroupMapping, ListApplicationsRequest, ListRolesRequest, Role},
+};
 use futures::future::try_join_all;
 use gateway_web::http::clients::Gateway;
 use service::Auth;
@@ -7,12 +10,12 @@ use tonic::Status;
 use crate::rights::{list_roles, offered_name_at};
 
 /// The roles that a mapping can give in an organisation, and in the applications that it can use.
-pub(super) struct Choices {
+pub(in crate::platform) struct Choices {
     pub roles: Vec<Role>,
     pub applications: Vec<ApplicationChoices>,
 }
 
-pub(super) struct ApplicationChoices {
+pub(in crate::platform) struct ApplicationChoices {
     pub id: String,
     pub name: String,
     /// The value of each role in the form, its name, and whether it is ticked.
@@ -24,6 +27,7 @@ impl Choices {
     pub async fn read(
         gateway: &Gateway,
         person: &Auth,
+        directory: &Directory,
         shown: &GroupMapping,
         stored: Option<&GroupMapping>,
     ) -> Result<Option<Self>, Status> {
@@ -33,7 +37,8 @@ impl Choices {
         }
         let of_roles = ListRolesRequest {
             organisation_id: organisation.clone(),
-            grantable: true,
+            // A root's own directory has the grant ceiling of an owner, whoever manages it.
+            grantable: directory.root_id.is_empty(),
             ..Default::default()
         };
         let of_applications = ListApplicationsRequest {

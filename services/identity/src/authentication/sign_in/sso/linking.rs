@@ -3,7 +3,10 @@
 use api::identity::v1::{AccountMail, UserChange};
 use db::{Connection, Transaction};
 use kernel::{Duration, EmailAddress, PersonName, Uuid};
-use sea_orm::{ActiveModelTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
+use sea_orm::{
+    ActiveModelTrait, ColumnTrait as _, IntoActiveModel, QueryFilter as _, QuerySelect,
+    sea_query::LockType,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -41,6 +44,12 @@ pub(crate) struct FederatedLogin {
     /// True if the person must first prove that the account is theirs. 0.6.0 asks for an emailed code instead.
     #[serde(rename = "needs_code")]
     pub needs_proof: bool,
+    /// True until the holder has agreed that the directory's root manages their account.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_consent: bool,
+    /// True if the person joins an organisation with this sign-in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub joins: bool,
     /// True if the person is signed in to the account, which is that proof.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_connecting: bool,
@@ -78,7 +87,8 @@ impl FederatedLogin {
             return Err(Error::AccountSuspended);
         }
         let is_linked = user.subject_at(self.directory) == Some(&self.subject);
-        let mut directory = directory::by_id(self.directory);
+        let mut directory =
+            directory::by_id(self.directory).filter(directory::Column::IsOff.eq(false));
         // The clean-up after a removed domain finds only linked accounts, so the removal must wait for a new link.
         if !is_linked {
             directory = directory.lock(LockType::KeyShare);

@@ -1,6 +1,6 @@
 //! Under *Require SSO*, an account at a directory's domain has only sessions that began there.
 //!
-//! So the directory locks out even a leaver who has never used it. The platform owner is exempt, so that they can fix
+//! So the directory locks out even a leaver who has never used it. The first platform owner is exempt, so that they can fix
 //! an unavailable identity provider.
 
 use db::{Connection, DbErr};
@@ -10,7 +10,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as
 use crate::{
     Identity,
     authentication::sign_in::Policy,
-    entity::{client_session, directory_domain, session, user},
+    entity::{client_session, directory, session, user},
     error::Error,
 };
 
@@ -30,7 +30,7 @@ pub(crate) async fn fetch(identity: &Identity, user: &user::Model) -> Result<boo
 }
 
 async fn is_in_reach(connection: &Connection, user: &user::Model) -> Result<bool, DbErr> {
-    Ok(!user.is_platform_owner && directory_domain::holder(connection, user).await?.is_some())
+    Ok(!user.is_platform_owner && directory::is_on_at(connection, user.domain()).await?)
 }
 
 /// Ends the sessions and tokens that a user has begun without SSO, if they must use it. Returns true in that case.

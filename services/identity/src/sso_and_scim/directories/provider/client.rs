@@ -14,6 +14,8 @@ pub(crate) struct Client<'a> {
     pub id: Uuid,
     /// `None` for a directory.
     pub social: Option<Preset>,
+    /// The root that manages the directory, and so has chosen its URLs.
+    pub root: Option<Uuid>,
     pub issuer: &'a str,
     pub client_id: &'a str,
     /// The encrypted client secret.
@@ -72,7 +74,8 @@ impl<'a> From<&'a directory::Model> for Client<'a> {
         Self {
             id: row.id,
             social: None,
-            issuer: &row.issuer,
+            root: row.root_id,
+            issuer: row.issuer(),
             client_id: &row.client_id,
             client_secret: &row.client_secret,
             client_secret_expires_on: &row.client_secret_expires_on,
@@ -92,6 +95,7 @@ impl<'a> From<&'a social_provider::Model> for Client<'a> {
         Self {
             id: row.id,
             social: Some(row.preset()),
+            root: None,
             issuer: &row.issuer,
             client_id: &row.client_id,
             client_secret: &row.client_secret,

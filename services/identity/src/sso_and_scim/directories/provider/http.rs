@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kernel::Uuid;
 use openidconnect::{HttpRequest, HttpResponse, http::request::Builder};
 use service::{HttpClient, HttpError};
 
@@ -19,11 +20,15 @@ pub(crate) struct Http<'a> {
 
 impl<'a> Http<'a> {
     pub(super) fn of(identity: &'a Identity, client: Client<'a>) -> Self {
-        Self::trusting(identity, client.authorities)
+        Self::trusting(identity, client.root, client.authorities)
     }
 
-    pub(crate) fn trusting(identity: &'a Identity, authorities: &'a str) -> Self {
-        Self { client: &identity.directories.http, authorities }
+    pub(crate) fn trusting(
+        identity: &'a Identity,
+        root: Option<Uuid>,
+        authorities: &'a str,
+    ) -> Self {
+        Self { client: identity.directories.http_of(root), authorities }
     }
 
     /// Completes a request for JSON, and sends it.

@@ -8,7 +8,10 @@ use url::Url;
 
 use super::last_day;
 use crate::{
-    Identity, entity::directory, error::Error, sso_and_scim::directories::provider::http::Http,
+    Identity,
+    entity::directory,
+    error::Error,
+    sso_and_scim::{directories::provider::http::Http, domain_proofs},
 };
 
 /// Size of the uploaded metadata of a SAML provider.
@@ -48,7 +51,7 @@ impl Metadata {
             (url, "") if !url.is_empty() => {
                 let authorities =
                     if mask.has("authorities") { &wanted.authorities } else { &stored.authorities };
-                Fields::only(URL_FIELD, fetch(identity, url, authorities.trim()).await)?
+                Fields::only(URL_FIELD, fetch(identity, stored, url, authorities.trim()).await)?
             }
             ("", file) if file.len() > MAX_METADATA_BYTES => {
                 return Err(Fields::rejected(FILE_FIELD, Malformed("at most 200,000 bytes")).into());
@@ -67,10 +70,31 @@ impl Metadata {
         if self.url.is_empty() { FILE_FIELD } else { URL_FIELD }
     }
 
+    /// Requires what a root needs to change the metadata of its active directory. No transaction may be open.
+    ///
+    /// Whoever controls the metadata is the provider. So its URL is permanent, and a new certificate needs a new proof.
+    pub(crate) async fn require_proof(
+        &self,
+        identity: &Identity,
+        row: &directory::Model,
+    ) -> Result<(), Error> {
+        if self.url != row.saml_metadata_url {
+            let why =
+                "the metadata URL is permanent from the activation: change the provider instead";
+            return Err(Fields::rejected(self.field(), why).into());
+        }
+        let known = Vec::from_iter(row.saml_certificates.split(' '));
+        let mut certificates = self.provider.certificates.iter();
+        if !self.url.is_empty() || certificates.all(|it| known.contains(&it.base64.as_str())) {
+            return Ok(());
+        }
+        domain_proofs::require_approval(identity, row, &join_certificates(&self.provider)).await
+    }
+
     /// Replaces all that a directory knows of its provider.
     pub(crate) fn apply_to(self, row: &mut directory::Model, now: Time) {
         row.saml_certificates = join_certificates(&self.provider);
-        row.issuer = self.provider.entity_id;
+        row.set_issuer(self.provider.entity_id);
         row.saml_sign_in_url = self.provider.sign_in_url.into();
         row.saml_metadata_failure.clear();
         // Only uploaded certificates need somebody's attention before they expire.
@@ -87,8 +111,8 @@ pub(super) async fn fetch_again(
     identity: &Identity,
     row: &directory::Model,
 ) -> Result<Provider, String> {
-    let provider = fetch(identity, &row.saml_metadata_url, &row.authorities).await?;
-    if provider.entity_id != row.issuer {
+    let provider = fetch(identity, row, &row.saml_metadata_url, &row.authorities).await?;
+    if provider.entity_id != row.issuer() {
         return Err(format!("the metadata now has another entity ID: {}", provider.entity_id));
     }
     Ok(provider)
@@ -100,7 +124,12 @@ pub(super) fn join_certificates(provider: &Provider) -> String {
     Vec::from_iter(all).join(" ")
 }
 
-async fn fetch(identity: &Identity, url: &str, authorities: &str) -> Result<Provider, String> {
+async fn fetch(
+    identity: &Identity,
+    row: &directory::Model,
+    url: &str,
+    authorities: &str,
+) -> Result<Provider, String> {
     // A password would be shown with the directory.
     let is_plain =
         |url: &Url| url.as_str().len() <= MAX_METADATA_URL_BYTES && !url.authority().contains('@');
@@ -108,7 +137,7 @@ async fn fetch(identity: &Identity, url: &str, authorities: &str) -> Result<Prov
         Url::parse(url).ok().filter(|parsed| is_plain(parsed) && !url.contains(char::is_control));
     let url = url.ok_or("expected an https URL without a password, of at most 2,000 bytes")?;
     let request = Request::get(url.as_str()).body(Vec::new()).map_err(|error| error.to_string())?;
-    let response = Http::trusting(identity, authorities).send(request).await;
+    let response = Http::trusting(identity, row.root_id, authorities).send(request).await;
     let response = response.map_err(|error| format!("the metadata cannot be read: {error}"))?;
     if !response.status().is_success() {
         return Err(format!("the metadata URL answers {}", response.status()));

@@ -50,7 +50,7 @@ async fn verify(
     response: String,
 ) -> Result<SamlAnswer, Error> {
     let expected = Expected {
-        issuer: row.issuer.clone(),
+        issuer: row.issuer().to_owned(),
         certificates: certificates(row),
         service: service(identity, row.id),
         request_id: request_id(identity, pending),

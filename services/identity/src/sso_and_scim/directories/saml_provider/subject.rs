@@ -17,7 +17,7 @@ pub(super) fn read<'a>(
     mut login_names: impl Iterator<Item = &'a str>,
 ) -> Result<&'a str, Failure> {
     let refuse =
-        |why: String| Failure::new(AnswerInvalid, format!("{why}. {}", advice(&row.issuer)));
+        |why: String| Failure::new(AnswerInvalid, format!("{why}. {}", advice(row.issuer())));
     let (source, subject) = match row.saml_subject_attribute.as_str() {
         "" => match assertion.name_id.as_ref().filter(|name| name.is_persistent()) {
             Some(name) => ("the NameID", &name.value),

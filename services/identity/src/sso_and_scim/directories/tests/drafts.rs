@@ -52,7 +52,10 @@ async fn a_draft_affects_nobody_until_its_trial_has_passed_and_it_is_activated(
         reason(
             owner
                 .directories()
-                .activate_directory(ActivateDirectoryRequest { id: id.clone() })
+                .activate_directory(ActivateDirectoryRequest {
+                    id: id.clone(),
+                    replaced_directory_id: String::new(),
+                })
                 .await,
         )
     };

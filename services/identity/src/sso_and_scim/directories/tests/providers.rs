@@ -181,7 +181,7 @@ async fn the_directory_test_says_when_amr_was_missing(test_infra: TestInfra) {
 fn google_is_asked_for_amr_and_auth_time_when_they_are_needed() {
     let request = |trusts_mfa, max_age| {
         let issuer = "https://accounts.google.com".to_owned();
-        let row = directory::Model { issuer, trusts_mfa, ..Default::default() };
+        let row = directory::Model { unique_issuer: issuer, trusts_mfa, ..Default::default() };
         claims_request((&row).into(), &PendingAuthorisation { max_age, ..Default::default() })
     };
     assert_eq!(request(false, None), None);

@@ -156,6 +156,7 @@ async fn the_conflicts_of_the_last_release_can_still_be_decided(test_infra: Test
                 own_account_id: None,
                 is_same_person: None,
                 attempted_at: scene.fixture.test_infra.infra.clock.now(),
+                is_by_customer: false,
             };
             let insert = directory_conflict::Entity::insert(row.into_active_model());
             insert.exec_without_returning(scene.fixture.database.write()).await.unwrap();

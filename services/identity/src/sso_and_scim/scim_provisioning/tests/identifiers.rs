@@ -65,8 +65,8 @@ fn the_setting_is_on_by_default_for_entra_id_and_okta() {
         ("https://staff.okta.com/oauth2/default".to_owned(), true),
         ("https://id.staff.example/a.okta.com".to_owned(), false),
     ] {
-        let unset = crate::entity::directory::Model { issuer, ..Default::default() };
-        assert_eq!(unset.requires_equal_ids(), default, "{}", unset.issuer);
+        let unset = crate::entity::directory::Model { unique_issuer: issuer, ..Default::default() };
+        assert_eq!(unset.requires_equal_ids(), default, "{}", unset.issuer());
         let set = crate::entity::directory::Model { requires_equal_ids: Some(!default), ..unset };
         assert_eq!(set.requires_equal_ids(), !default);
     }

@@ -6,7 +6,7 @@ use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, entity::prelude::*};
 use super::{Column, Entity, Model};
 use crate::{
     domain::role::{BuiltIn, Roles},
-    entity::ancestor,
+    entity::{ancestor, organisation},
 };
 
 /// The place that roles belong to, or where they can be granted.
@@ -45,7 +45,7 @@ impl ByPlace {
     }
 }
 
-/// Finds the roles with these keys at many places, with at most two queries.
+/// Finds the roles with these keys at many places, usually with at most two queries.
 pub(crate) async fn find_at_each(
     connection: &db::Connection,
     places: impl IntoIterator<Item = RoleSource>,
@@ -60,8 +60,20 @@ pub(crate) async fn find_at_each(
         };
     }
     let keys: BTreeSet<_> = keys.map(str::to_lowercase).collect();
+    let names_sso_admin = keys.contains(BuiltIn::SsoAdmin.key());
     let is_named = Column::FoldedKey.is_in(keys);
     let mut found = HashMap::new();
+    // Its row is above no organisation. A root's own role with that key replaces it below.
+    if names_sso_admin
+        && let Some(row) = Entity::find_by_id(BuiltIn::SsoAdmin.id()).one(connection).await?
+    {
+        let roots = organisation::Entity::find()
+            .filter(organisation::Column::Id.is_in(organisations.iter().copied()))
+            .filter(organisation::Column::AllowsOwnSso.eq(true));
+        for root in roots.all(connection).await? {
+            found.insert((root.id, row.folded_key.clone()), row.clone());
+        }
+    }
     if !organisations.is_empty() {
         let place = [ancestor::Column::OrganisationId];
         let above = db::by_keys::<ancestor::Entity, _>(connection, &place, organisations);

@@ -255,6 +255,12 @@ impl Demands {
             .fold(SignInPolicy::default(), SignInPolicy::strictest)
     }
 
+    /// The part of [`Self::policy`] that comes from one root.
+    pub(crate) fn policy_in(&self, root: Uuid) -> SignInPolicy {
+        let own = self.0.values().filter(|it| it.root == root);
+        own.map(|it| it.everywhere).fold(SignInPolicy::default(), SignInPolicy::strictest)
+    }
+
     /// The policy of one of the person's organisations. It applies where they act for that organisation.
     pub(crate) fn policy_at(&self, organisation: Uuid) -> SignInPolicy {
         self.0.get(&organisation).map(|it| it.policy).unwrap_or_default()

@@ -200,6 +200,7 @@ async fn directory_logs_lose_a_former_address_but_not_its_next_holder(test_infra
             own_account_id: None,
             is_same_person: None,
             attempted_at: at,
+            is_by_customer: false,
         };
         scim_request::append(&tx, request).await.unwrap();
         db::insert_all(&tx, vec![conflict.into_active_model()]).await.unwrap();

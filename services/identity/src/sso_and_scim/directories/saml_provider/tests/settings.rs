@@ -34,7 +34,8 @@ async fn a_draft_needs_a_trial_with_its_last_settings(test_infra: TestInfra) {
         reason(scene.begin_with(request).await)
     };
     let activate = async || {
-        let request = ActivateDirectoryRequest { id: id.clone() };
+        let request =
+            ActivateDirectoryRequest { id: id.clone(), replaced_directory_id: String::new() };
         reason(scene.fixture.owner().await.directories().activate_directory(request).await)
     };
     assert_eq!(begin(Person::TrialDirectoryId(id.clone())).await, "DIRECTORY_UNAVAILABLE");

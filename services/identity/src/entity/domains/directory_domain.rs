@@ -1,6 +1,6 @@
 use sea_orm::{QueryOrder, entity::prelude::*};
 
-use crate::entity::user;
+use crate::entity::{directory, user};
 
 /// An email domain for whose addresses a directory is trusted.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -22,10 +22,11 @@ pub(crate) async fn of(connection: &db::Connection, directory: Uuid) -> Result<V
     Ok(own.all(connection).await?.into_iter().map(|it| it.domain).collect())
 }
 
-/// Returns the directory that has the domain of an account's address.
+/// Returns the directory that has the domain of an account's address. A root's own counts only if it has bound the account.
 pub(crate) async fn holder(
     connection: &db::Connection,
     account: &user::Model,
 ) -> Result<Option<Uuid>, DbErr> {
-    Ok(Entity::find_by_id(account.domain()).one(connection).await?.map(|it| it.directory_id))
+    let found = directory::owner_of_domain(connection, account.domain()).await?;
+    Ok(found.filter(|(id, root)| root.is_none() || account.is_bound_to(*id)).map(|(id, _)| id))
 }

@@ -1,11 +1,12 @@
-//! A service account that is bound to an organisation cannot join another tenant. An API credential is no owner.
+//! A service account that is bound to an organisation cannot join another tenant. An API credential is no owner. A person
+//! whom a root's own directory has bound gets no role at the platform.
 
 use kernel::{Fields, Malformed, Uuid};
 
 use super::accounts::Account;
 use crate::{
     domain::role::{BuiltIn, Roles},
-    entity::organisation,
+    entity::{directory, organisation},
     error::Error,
 };
 
@@ -19,11 +20,18 @@ pub(super) fn require_credential_roles(field: &str, roles: &Roles) -> Result<(),
 }
 
 /// Refuses a service account that was made for another organisation. It can be a member there and below.
-pub(super) async fn require_bound_above(
+///
+/// At the platform, it refuses a person whose account a root manages: that root could sign in as them.
+pub(crate) async fn require_bound_above(
     connection: &db::Connection,
     account: &Account,
     organisation: Uuid,
 ) -> Result<(), Error> {
+    for id in account.directories.iter().filter(|_| organisation == organisation::PLATFORM) {
+        if directory::root_of(connection, *id).await?.is_some() {
+            return Err(Error::AccountManagedByRoot);
+        }
+    }
     if account.made_for.is_empty() {
         return Ok(());
     }
