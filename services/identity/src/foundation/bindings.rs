@@ -216,6 +216,7 @@ pub(crate) async fn unbind(
     account: &user::Model,
     directory: Uuid,
 ) -> Result<(), DbErr> {
+    vouches::withdraw(tx, account.id).await?;
     let mut account = account.clone();
     if account.directory_id == Some(directory) {
         let is_account = Column::Id.eq(account.id);

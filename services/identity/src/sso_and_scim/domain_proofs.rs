@@ -92,10 +92,10 @@ pub(crate) async fn require_published(
     }
 }
 
-/// Requires that each domain in use has a further record, which names new certificates or a further domain.
+/// Requires that each domain in use has a further record, which names a new provider, certificate or domain.
 ///
 /// Whoever has the keys is the provider, and SCIM can move every account to a further domain. So a stolen session at
-/// Usher must not be enough for either.
+/// Usher must not be enough. The value also names the present certificates, so an old record brings no old key back.
 pub(crate) async fn require_approval(
     identity: &Identity,
     row: &directory::Model,
@@ -104,7 +104,7 @@ pub(crate) async fn require_approval(
     let database = identity.database.read();
     let in_use = Column::Domain.is_in(row.domains(database).await?);
     let proofs = domain_proof::of(row.id).filter(in_use).all(database).await?;
-    let hash = kernel::sha256(format!("{} {change}", row.id).as_bytes());
+    let hash = kernel::sha256(format!("{} {} {change}", row.id, row.saml_certificates).as_bytes());
     let value = format!("change={}", hash.map(|byte| format!("{byte:02x}")).concat());
     let checks = proofs.iter().map(|proof| require_published(identity, proof, value.clone()));
     try_join_all(checks).await.map(drop)

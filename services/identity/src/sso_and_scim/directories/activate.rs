@@ -8,7 +8,7 @@ use crate::{
     Identity,
     entity::{directory, directory_conflict::vouches, user},
     error::Error,
-    foundation::directory_managers::find_managed,
+    foundation::directory_managers::{Manager, find_managed},
     sso_and_scim::domain_proofs,
 };
 
@@ -26,13 +26,25 @@ pub(crate) async fn activate(
     let id = fields.read("id", parse_id(&id));
     let replaced = fields.read_optional(REPLACED, &replaced_directory_id, parse_id);
     let (Some(id), Some(replaced)) = (id, replaced) else { return Err(Error::Invalid(fields)) };
-    let (_, manager) = find_managed(identity, caller, id).await?;
+    let (read, manager) = find_managed(identity, caller, id).await?;
+    if let (Manager::Customer, true, Some(replaced)) = (manager, read.is_draft(), replaced)
+        && let Some(old) = directory::by_id(replaced).one(identity.database.read()).await?
+        && old.root_id == read.root_id
+    {
+        // The draft's own proof may be older than its provider.
+        manager.take_step(identity, &old).await?;
+        let provider = [read.issuer(), &read.saml_metadata_url, &read.saml_certificates].join(" ");
+        domain_proofs::require_approval(identity, &old, &provider).await?;
+    }
 
     let tx = identity.database.begin().await?;
     let mut row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
     manager.require_on(&row)?;
     let mut ended = Vec::new();
     if row.is_draft() {
+        if replaced.is_some() && row.version != read.version {
+            return Err(Error::EtagMismatch);
+        }
         domain_proofs::require_all(&tx, &row).await?;
         if !row.has_passed_trial {
             return Err(Error::TrialRequired);
@@ -52,7 +64,7 @@ pub(crate) async fn activate(
             manager.require_on(&old)?;
             // The caller's session ends, and somebody must get in to vouch for the others.
             let own = user::Entity::find_by_id(caller.subject).one(&*tx).await?;
-            if let Some(own) = own.filter(|own| own.is_bound_to(old.id)) {
+            if let Some(own) = own.filter(|own| own.is_bound_to(old.id) && own.is_at(&domains)) {
                 let hash = vouches::address_hash(true, &own.email);
                 vouches::store(&tx, &identity.clock, id, own.id, hash, false).await?;
             }

@@ -61,6 +61,9 @@ pub(crate) async fn finish_sign_in(
         .one(identity.database.read())
         .await?
         .ok_or(Error::ChallengeInvalid)?;
+    if row.is_off && pending.trial_session.is_none() {
+        return Err(Error::DirectoryOff);
+    }
     let answer = FinishDirectorySignInResponse {
         return_state: pending.return_state.clone(),
         directory_display_name: row.display_name.clone(),

@@ -115,7 +115,7 @@ pub(super) async fn find_account(
         };
         matched.is_shared = !standing.is_exclusive;
         let now = identity.clock.now();
-        if !account.is_bound_to(row.id)
+        if account.subject_at(row.id).is_none()
             && !standings.honours_vouch(database, row.id, account, now).await?
         {
             bound = None;
@@ -192,9 +192,11 @@ impl Person<'_> {
             let recorded = scim_user::address_of(&record.parse_record()?, &self.domains);
             self.vouched_email = self.vouched_email.take().or(recorded);
             // The deactivation has suspended the account in use at that address. If it is active, staff have resumed it.
+            // A root's own directory suspends no such account.
             let holder = user::Entity::find().filter(user::Column::Email.eq(self.claimant().email));
-            let is_resumed =
-                |holder: user::Model| holder.is_in_use() && holder.status == Status::Active;
+            let is_resumed = |holder: user::Model| {
+                self.row.root_id.is_none() && holder.is_in_use() && holder.status == Status::Active
+            };
             if !record.is_active && !holder.one(self.database()).await?.is_some_and(is_resumed) {
                 return Ok(Err(Failure::new(AccountUnusable, "SCIM has deactivated the person")));
             }

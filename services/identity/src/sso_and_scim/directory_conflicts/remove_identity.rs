@@ -7,7 +7,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    entity::{directory, directory_binding, ticket, user},
+    entity::{directory, directory_binding, directory_conflict::vouches, ticket, user},
     error::Error,
     foundation::{events::publish_names, links::revocation, permissions::require_manager},
 };
@@ -33,6 +33,8 @@ pub(crate) async fn remove_identity(
     if user.is_platform_owner && caller.subject != id {
         return Err(Error::PlatformOwner);
     }
+    // A vouch would bind the account again.
+    vouches::withdraw(&tx, id).await?;
     if let Some(directory) = user.provisioned_by
         && directory::owner_of_domain(&tx, user.domain()).await? != Some((directory, None))
     {

@@ -99,6 +99,11 @@ async fn another_provider_releases_nothing_and_a_deletion_releases_the_domain() 
     let old_id = old.rsplit('/').next().expect("an id");
     let page = new.replace("/api/", "/platform/");
     assert_says(&ida.open(&page).await, 200, old_id);
+    let unapproved =
+        it.post(&format!("{new}/activate?replaced_directory_id={old_id}"), &json!({})).await;
+    assert_eq!(unapproved.reason(), "DOMAIN_NOT_PROVED");
+    let record = &unapproved.body["metadata"];
+    customer.dns.publish(&text(&record["record_name"]), &text(&record["record_value"]));
     ida.submit(&page, &[("action", "activate"), ("replaced", old_id)]).await;
     assert!(customer.by_sso("ida@staff.example", "/account").await.0.is_signed_in().await);
     scene.owner.get(&old).await.expect(404);
