@@ -43,12 +43,20 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::get("/api/directories/{id}/joining", 200)
             .named("getDirectoryJoining", "Read what the people of a directory join as")
             .answers::<DirectoryJoining>()
+            .with_etag()
             .refuses(&[ScopeMissing])
             .handle(|call: Call| of_directory(call).forward::<GetDirectoryJoiningRequest>()),
         Operation::put("/api/directories/{id}/joining", 200)
             .named("setDirectoryJoining", "Set what the people of a directory join as")
-            .body(Field::all::<DirectoryJoining>(&["organisation_display_name", "obstacle"]))
+            .conditional()
+            .body(Field::all::<DirectoryJoining>(&[
+                "organisation_display_name",
+                "obstacle",
+                "etag",
+            ]))
+            .body([Field::etag()])
             .answers::<DirectoryJoining>()
+            .with_etag()
             .refuses(&[ScopeMissing, OrganisationNotFound, JoinLinkRoleAdministrative])
             .handle(|call: Call| of_directory(call).forward::<SetDirectoryJoiningRequest>()),
     ]

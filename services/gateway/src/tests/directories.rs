@@ -105,7 +105,9 @@ async fn the_list_is_read_in_pages_that_keep_the_search() {
         page_token: "p1".to_owned(),
         query: "oil".to_owned(),
         with_conflicts: true,
-        with_secret_warning: false, root_id: String::new() };
+        with_secret_warning: false,
+        root_id: String::new(),
+    };
     assert_eq!(double.last_request::<ListDirectoriesRequest>(), expected);
 }
 

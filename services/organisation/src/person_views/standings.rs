@@ -101,13 +101,13 @@ pub(crate) async fn count_at_domains(
 ) -> Result<CountMembersAtDomainsResponse, Error> {
     let CountMembersAtDomainsRequest { organisation_id, domains } = request;
     let root = Fields::only("organisation_id", parse_id(&organisation_id))?;
+    let database = service.database.read();
+    service.rights(call, database, root).await?.require(Permission::SsoManage)?;
     let domains = match domains.len() {
         1..=100 => domains.iter().map(|domain| MailDomain::parse(domain)).collect(),
         _ => Err(Malformed("1 to 100 domains")),
     };
     let domains: Vec<MailDomain> = Fields::only("domains", domains)?;
-    let database = service.database.read();
-    service.rights(call, database, root).await?.require(Permission::SsoManage)?;
 
     let members = membership::Entity::find().select_only().column(Column::SubjectId);
     let members = members.filter(ancestor::is_within(Column::OrganisationId, root));

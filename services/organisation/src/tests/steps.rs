@@ -119,7 +119,8 @@ pub(super) fn some(focus: [Topic; 2]) -> impl Strategy<Value = Vec<Step>> {
 
 /// Draws a set of permissions. Most sets contain `organisations.read`, because little is possible without it.
 fn permissions() -> impl Strategy<Value = Permissions> {
-    let all = 0..=Permissions::all().bits();
+    // `sso.manage` counts like all permissions, which the property test of the grant ceiling covers.
+    let all = 0..=Permissions::all().bits() - Permission::SsoManage.bit();
     (all.clone(), all, prop::bool::weighted(0.9)).prop_map(|(some, others, sees)| {
         let reads = if sees { Permission::OrganisationsRead.bit() } else { 0 };
         Permissions::from_bits(some & others | reads)

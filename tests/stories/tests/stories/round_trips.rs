@@ -115,6 +115,8 @@ async fn create_resources(platform: &Platform, owner: &Client, directory: &str) 
     let request =
         create(&ada, "/api/access-requests", json!({ "organisation_id": root, "role": "nurse" }))
             .await;
+    let joining = format!("/api/directories/{directory}/joining");
+    owner.put(&joining, &json!({ "organisation_id": root, "roles": ["user"] })).await.expect(200);
     let review = owner.start_review(&root).await;
     let invitation =
         json!({ "organisation_id": root, "email": "eve@example.com", "attributes": attributes });
@@ -137,6 +139,7 @@ async fn create_resources(platform: &Platform, owner: &Client, directory: &str) 
         (format!("/api/service-accounts/{account}"), "/scopes", json!(["users.read"])),
         (format!("/api/directories/{directory}"), "/display_name", json!("Staff")),
         (format!("/api/group-mappings/{mapping}"), "/roles", json!(["nurse"])),
+        (joining, "/roles", json!(["nurse"])),
         (format!("/api/access-requests/{request}"), "/status", json!("approved")),
         (format!("/api/access-reviews/{review}"), "/repeat_months", json!(12)),
         (format!("{at}/mail-sender"), "/display_name", json!("Office")),

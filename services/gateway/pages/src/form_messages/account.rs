@@ -139,6 +139,7 @@ pub(crate) const DIRECTORY: &[Row] = &[
 
 /// What the people of a directory join as.
 pub(crate) const JOINING: &[Row] = &[
+    (Reason(EtagMismatch), "organisation", "directory-changed"),
     (Field("joining.roles"), "roles", "joining.no-role"),
     (Field("joining.application_id"), "applications", "mapping-applications.wrong"),
     (Field("joining.application_roles"), "applications", "mapping-applications.wrong"),

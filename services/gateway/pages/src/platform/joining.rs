@@ -58,7 +58,7 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let place = Place::read(&gateway, &person, &directory_id).await?;
     let mut picker = Picker::read(&form);
-    let mut typed = DirectoryJoining::default();
+    let mut typed = DirectoryJoining { etag: form.text("etag").to_owned(), ..Default::default() };
     let save = async {
         if form.text("action") != "end" {
             typed.organisation_id = picker.resolve(&gateway, &person).await?;

@@ -15,11 +15,15 @@ fn link() -> Option<JoinLink> {
     })
 }
 
+fn joining() -> Option<DirectoryJoining> {
+    Some(DirectoryJoining { etag: "v1".to_owned(), ..Default::default() })
+}
+
 answering!(JoinLinkService as services {
     get_directory_joining(GetDirectoryJoiningRequest) -> GetDirectoryJoiningResponse =
-        GetDirectoryJoiningResponse { joining: Some(DirectoryJoining::default()) };
+        GetDirectoryJoiningResponse { joining: joining() };
     set_directory_joining(SetDirectoryJoiningRequest) -> SetDirectoryJoiningResponse =
-        SetDirectoryJoiningResponse { joining: Some(DirectoryJoining::default()) };
+        SetDirectoryJoiningResponse { joining: joining() };
     create_join_link(CreateJoinLinkRequest) -> CreateJoinLinkResponse = CreateJoinLinkResponse { join_link: link() };
     get_join_link(GetJoinLinkRequest) -> GetJoinLinkResponse = GetJoinLinkResponse { join_link: link() };
     list_join_links(ListJoinLinksRequest) -> ListJoinLinksResponse = Default::default();

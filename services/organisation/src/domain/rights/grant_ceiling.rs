@@ -234,7 +234,9 @@ mod tests {
                     applies_below: false,
                 })
                 .collect();
-            let all_held = offered.permissions().iter().all(|it| rights.allow(it));
+            let is_like_owner = offered.permissions().contains(Permission::SsoManage);
+            let needed = if is_like_owner { Permissions::all() } else { offered.permissions() };
+            let all_held = needed.iter().all(|it| rights.allow(it));
             let invitable = grantor_kind == GrantorKind::Person || offered.iter().all(|role| role.invitable);
             prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
             let granted = rights.require_to_give(&offered, grantor_kind, None).is_ok();

@@ -54,8 +54,9 @@ pub(crate) async fn set(
     request: SetDirectoryJoiningRequest,
 ) -> Result<SetDirectoryJoiningResponse, Error> {
     let SetDirectoryJoiningRequest { directory_id, joining } = request;
-    let DirectoryJoining { organisation_id, roles, application_id, application_roles, .. } =
-        joining.unwrap_or_default();
+    let DirectoryJoining {
+        organisation_id, roles, application_id, application_roles, etag, ..
+    } = joining.unwrap_or_default();
     let mut fields = Fields::default();
     let directory = fields.read("directory_id", parse_id(&directory_id));
     let place = fields.read_optional("joining.organisation_id", &organisation_id, parse_id);
@@ -98,6 +99,9 @@ pub(crate) async fn set(
         wanted = Some(link);
     }
     let stored = find(&change, directory, change.now).await?;
+    if !etag.is_empty() && etag != etag_of(stored.as_ref()) {
+        return Err(Error::EtagMismatch);
+    }
     // The same offer keeps its link, which remembers who has had their turn.
     if stored.as_ref().map(Model::offer) != wanted.as_ref().map(Model::offer) {
         if let Some(link) = stored {
@@ -223,7 +227,7 @@ async fn describe(
     directory: Uuid,
 ) -> Result<DirectoryJoining, Error> {
     let Some(link) = find(connection, directory, service.clock.now()).await? else {
-        return Ok(DirectoryJoining::default());
+        return Ok(DirectoryJoining { etag: etag_of(None), ..Default::default() });
     };
     let obstacle = match require_working(service, connection, &link).await {
         Ok(()) => String::new(),
@@ -238,5 +242,11 @@ async fn describe(
         application_id: api::optional_id(link.application_id),
         application_roles: words(link.offer().offered_application_roles()),
         obstacle,
+        etag: etag_of(Some(&link)),
     })
+}
+
+/// Each change makes a new link, so its identifier is the version.
+fn etag_of(link: Option<&Model>) -> String {
+    link.map(|link| link.id).unwrap_or_default().simple().to_string()
 }

@@ -16,10 +16,10 @@ const LISTING: [&str; 2] = ["List", "Search"];
 /// The verbs that have no convention. A verb that is in no list fails the test.
 const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
     Claim Close Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
-    Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
+    Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Leave Lift Move Offer Prepare Preview \
     Propose Protect Purge Read Receive Record Refresh Reject Release Remind Remove Rename Render Renew Reopen Repeat Replay Report \
     Reserve Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
-    Unsubscribe Use Vouch Watch Withdraw";
+    Unsubscribe Use Verify Vouch Watch Withdraw";
 
 /// The released RPCs that break a convention. No other RPC can be added.
 const EXCEPTIONS: &[&str] = &[

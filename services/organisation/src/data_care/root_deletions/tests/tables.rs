@@ -53,7 +53,7 @@ const ROWS: &str = "
     INSERT INTO invitation_import_rows (id, import_id, line, email, display_name, content, state, reason,
         wrong_column, message) SELECT id, id, 1, email, '', search_name, '', '', '', '' INVITATION;
     INSERT INTO join_links
-        SELECT id, organisation_id, id, 'person', '', NULL, '', '', 1, created_at, created_at, NULL, '' INVITATION;
+        SELECT id, organisation_id, id, 'person', '', NULL, '', '', 1, created_at, created_at, NULL, '', NULL INVITATION;
     INSERT INTO lapsed_memberships SELECT id, organisation_id, false, '', created_at, '' INVITATION;
     INSERT INTO logos SELECT organisation_id, search_name INVITATION;
     UPDATE organisations SET logo_id = id WHERE id IN (SELECT organisation_id INVITATION);
