@@ -165,6 +165,7 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
         ],
         "Diagnosis" => &["actor"],
         "DirectoryConflict" => &["own_account"],
+        "DirectoryJoining" => &["organisation_id", "application_id", "obstacle"],
         "FactorReset" => &["requester_id"],
         "ListFactorsResponse" => &["reset"],
         "InvitationImport" => &["stop_reason"],

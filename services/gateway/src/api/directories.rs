@@ -57,6 +57,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Directory>()
             .with_etag()
             .refuses(&[ScopeMissing, DirectoryNotFound, DomainNotProved, DirectoryDomainTaken])
+            .refuses(&[DirectoryOff, TooManyAttempts])
             .forward::<VerifyDirectoryDomainRequest>(),
         Operation::post("/api/directories/{id}/activate", 200)
             .named("activateDirectory", "Activate a draft of a directory after a trial sign-in")
@@ -64,6 +65,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Directory>()
             .with_etag()
             .refuses(&[DirectoryNotFound, TrialRequired, DomainNotProved, DirectoryDomainTaken])
+            .refuses(&[DirectoryOff])
             .forward::<ActivateDirectoryRequest>(),
         Operation::get("/api/directories/{id}/conflicts", 200)
             .named("listDirectoryConflicts", "List the open account conflicts of a directory")

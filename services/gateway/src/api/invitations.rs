@@ -83,7 +83,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, InviteeRequired, GrantCeilingExceeded, OwnAttributes])
             .refuses(&[RoleNotInvitable, CallbackNotRegistered, ConfirmationRequired])
             .refuses(&[InvitationNotFound, ApplicationNotFound, InvitationAccepted])
-            .refuses(&[InvitationRevoked, InvitationExpired])
+            .refuses(&[InvitationRevoked, InvitationExpired, AccountManagedByRoot])
             .refuses(&[InvitationDeclined, InviterLostRight, OrganisationArchived])
             .refuses(&[OrganisationSuspended, DomainNotAllowed, ApplicationWithoutRedirect])
             .refuses(&[MembershipSuspended, SecondFactorRequired, DirectoryRequired])

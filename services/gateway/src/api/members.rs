@@ -23,6 +23,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[OrganisationArchived, OrganisationSuspended])
             .refuses(&[ApprovalRequired, InvitationRequired, DomainNotAllowed])
             .refuses(&[PasswordAccountsRefused, ServiceAccountBound, TooManyInvitations])
+            .refuses(&[AccountManagedByRoot])
             .forward::<CreateMembershipRequest>(),
         Operation::get("/api/organisations/{id}/members", 200)
             .named(
@@ -110,7 +111,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
             .refuses(&[OrganisationNotFound, UserNotFound, NothingToUndo, AlreadyMember])
             .refuses(&[AccountUnusable, ApprovalRequired, DomainNotAllowed, OrganisationArchived])
-            .refuses(&[OrganisationSuspended, PasswordAccountsRefused])
+            .refuses(&[OrganisationSuspended, PasswordAccountsRefused, AccountManagedByRoot])
             .forward::<RestoreMembershipRequest>(),
         Operation::post("/api/organisations/{id}/members/{user_id}/move", 200)
             .named("moveMember", "Move a member to another organisation")
