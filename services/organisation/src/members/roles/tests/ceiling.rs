@@ -15,7 +15,8 @@ testkit::on_both_databases!(
 
 /// Draws the permissions of an editor, and three sets that are mostly within them.
 fn sets() -> impl Strategy<Value = (Permissions, [Permissions; 3])> {
-    let all = Permissions::all().bits();
+    // `sso.manage` counts like all permissions, which the property test of the grant ceiling covers.
+    let all = Permissions::all().bits() - Permission::SsoManage.bit();
     let manager = Permissions::of(&[Permission::OrganisationsRead, Permission::RolesManage]).bits();
     let beyond = prop_oneof![2 => Just(0_i64), 1 => (0_u32..23).prop_map(|place| 1 << place)];
     let near = move |editor: i64| {
