@@ -147,6 +147,7 @@ impl Customer {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn an_it_person_connects_saml_and_a_colleague_arrives_in_the_application() {
     let customer = Customer::on(Platform::embedded_on_postgres).await;
     let Customer { scene, it, .. } = &customer;

@@ -8,6 +8,7 @@ const STAFF: &str = "operator@staff.example";
 const CONSENT: [(&str, &str); 2] = [("answer", "consent"), ("next", "/account")];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn its_manager_tries_everything_and_gets_only_the_accounts_of_its_root() {
     let customer = Customer::on(Platform::embedded_on_postgres).await;
     let Customer { scene, it, elsewhere, .. } = &customer;
