@@ -35,6 +35,8 @@ settings:
   # The send rate that the mail provider allows, such as 14/s or 30/min. If empty, the mailers find it.
   mail_rate: ""
   owner_email: ""
+  # The resolver for the TXT records with which customers prove domains, such as 10.0.0.2:53. If empty, the cluster's.
+  dns_server: ""
   log_format: json
   # How long a terminating mailer waits for the mail server. The pod's grace period is 20 seconds longer.
   smtp_shutdown_timeout: ""

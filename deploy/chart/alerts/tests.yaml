@@ -575,6 +575,15 @@ tests:
       - { expr: *firing, eval_time: 9m }
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherDirectoryDown"}', value: 1 }] }
 
+  - name: UsherDnsFails
+    input_series:
+      - { series: 'usher_dns_lookups_total{outcome="failed"}', values: 0x5 4x10 }
+      - { series: 'usher_dns_lookups_total{outcome="answered"}', values: 0x10 1x5 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - { expr: *firing, eval_time: 8m, exp_samples: [{ labels: '{alertname="UsherDnsFails"}', value: 1 }] }
+      - { expr: *firing, eval_time: 14m }
+
   - name: UsherDirectorySecretExpires
     input_series:
       - { series: usher_directory_secrets_expiring, values: 0x5 1x10 }

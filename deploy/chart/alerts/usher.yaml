@@ -378,6 +378,17 @@ groups:
           description: "Providers or servers that fail their {{ $labels.kind }} health check: {{ $value }}."
           runbook_url: https://example.com/usher/runbooks.md#usherdirectorydown
 
+      # One customer's name server can fail too, so this needs several failures, and no answer at all.
+      - alert: UsherDnsFails
+        expr: |
+          sum by (installation) (increase(usher_dns_lookups_total{outcome="failed"}[1d])) > 3
+          unless sum by (installation) (increase(usher_dns_lookups_total{outcome="answered"}[1d])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Customers cannot prove their domains
+          description: All lookups of TXT records in the last day have failed. Sign-ins are not affected.
+          runbook_url: https://example.com/usher/runbooks.md#usherdnsfails
+
       - alert: UsherDirectorySecretExpires
         expr: max by (installation) (usher_directory_secrets_expiring) > 0
         for: 4m

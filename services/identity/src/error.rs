@@ -159,12 +159,16 @@ pub(crate) enum Error {
     RequestIdReused,
     #[error("another directory has this issuer; add the domains to that one")]
     DirectoryExists(Option<Uuid>),
-    #[error("another directory has this domain; remove it there first")]
+    #[error(
+        "another directory has this domain, or still provisions accounts there; end that first"
+    )]
     DirectoryDomainTaken(String, Option<Uuid>),
     #[error("the platform has 10,000 directories, or the root has five; delete one first")]
     TooManyDirectories,
     #[error("the platform has switched the directory off")]
     DirectoryOff,
+    #[error("the account has a role at the platform, so no customer's own SSO can manage it")]
+    AccountIsStaff,
     #[error("{domain} is not proved: {why}. Its TXT record {record_name} must have {record_value}")]
     DomainNotProved { domain: String, record_name: String, record_value: String, why: &'static str },
     #[error("there is no such social provider")]

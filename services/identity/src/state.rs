@@ -64,8 +64,6 @@ pub(crate) struct Identity {
     pub webauthn: Option<Arc<webauthn_rs::Webauthn>>,
     pub openid: Arc<openid::Provider>,
     pub directories: Arc<directories::Connections>,
-    /// The name server for domain proofs. `None` means those of this machine.
-    pub dns_server: Option<std::net::SocketAddr>,
     pub hashing: Arc<Hashing>,
     pub refusal_time: Arc<RefusalTime>,
     /// The sign-ins that are not in the database yet.
@@ -127,7 +125,6 @@ impl Identity {
                 .map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),
             directories: Arc::new(directories::Connections::open(infra)),
-            dns_server: infra.settings.dns_server,
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
             refusal_time: Arc::new(RefusalTime::new(infra.settings.rpc_timeout)),
             sign_ins: Arc::default(),

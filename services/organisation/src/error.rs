@@ -81,9 +81,11 @@ pub(crate) enum Error {
     #[error("an organisation cannot be moved below itself or to the parent that it already has")]
     MovePointless,
     #[error(
-        "a root that has a directory, or may connect one, cannot be moved; delete that, and turn allows_own_sso off"
+        "nothing can leave a root with its own directory, and a root with allows_own_sso cannot be moved"
     )]
     RootHasSso,
+    #[error("the platform has switched the directory off")]
+    DirectoryOff,
     #[error("a process of the previous release still runs; finish the upgrade first")]
     UpgradeInProgress,
     #[error(

@@ -109,7 +109,7 @@ impl DirectoryNotices {
         let request = ListSocialProvidersRequest::default();
         let listed = gateway.social_providers(person.clone()).list_social_providers(request).await;
         let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
-        let active = listed.social_providers.into_iter().filter(|it| !it.is_draft);
+        let active = listed.social_providers.into_iter().filter(|provider| !provider.is_draft);
         notices.secret_warnings.extend(active.filter_map(SecretWarning::of_social_provider));
 
         let request =

@@ -48,9 +48,7 @@ pub(crate) async fn waiting(gateway: &Gateway, person: &Auth) -> Result<Vec<Offe
     let request = ListOwnInvitationsRequest { state, page_size: 100, ..Default::default() };
     let mut invitations = gateway.invitations(person.clone());
     let answer = invitations.list_own_invitations(request).await?.into_inner();
-    let now = gateway.clock.now();
-    let mut offers: Vec<_> =
-        answer.invitations.into_iter().filter_map(|it| Offer::of(it, now)).collect();
+    let mut offers = Offer::of_all(gateway, person, answer.invitations).await?;
     offers.sort_by(|one, other| one.root.cmp(&other.root));
     Ok(offers)
 }

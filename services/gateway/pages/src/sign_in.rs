@@ -3,7 +3,8 @@
 use api::{
     Reason,
     identity::v1::{
-        BeginSocialSignInRequest, FindDirectoryResponse, begin_directory_sign_in_request::Person,
+        BeginSocialSignInRequest, FindDirectoryRequest, FindDirectoryResponse,
+        begin_directory_sign_in_request::Person,
     },
 };
 use axum::{
@@ -33,6 +34,7 @@ use gateway_web::{
     sign_in_form::SignInForm,
     translate,
 };
+use service::Auth;
 
 use crate::{
     directory, form_messages,
@@ -210,7 +212,8 @@ async fn choose_way(
     let email = form.text("email").trim();
     let is_first_step = form.text("step") == "address";
     // Somebody at a root's domain may have nothing to do with that root, so they choose the way themselves.
-    let found = gateway.find_directory(email).await;
+    let request = FindDirectoryRequest { email: email.to_owned() };
+    let found = gateway.directories(Auth::Anonymous).find_directory(request).await?.into_inner();
     let has_choice = !found.root_id.is_empty() && form.text("way") != "directory";
     if form.text("way") != "password"
         && !has_choice

@@ -58,6 +58,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<DirectoryJoining>()
             .with_etag()
             .refuses(&[ScopeMissing, OrganisationNotFound, JoinLinkRoleAdministrative])
+            .refuses(&[DirectoryOff])
             .handle(|call: Call| of_directory(call).forward::<SetDirectoryJoiningRequest>()),
     ]
 }

@@ -103,7 +103,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .conditional()
             .query(Field::some::<DeleteGroupMappingRequest>(&["validate_only"]))
             .answers::<DeleteGroupMappingResponse>()
-            .refuses(&[PermissionMissing, GroupMappingNotFound])
+            .refuses(&[PermissionMissing, GroupMappingNotFound, DirectoryOff])
             .forward::<DeleteGroupMappingRequest>(),
         Operation::post("/api/group-mappings/{id}/confirm", 200)
             .named("confirmGroupMapping", "Enable a group mapping that a move has disabled")
@@ -119,7 +119,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::some::<TakeOverDirectRolesRequest>(&["validate_only"]))
             .answers::<TakeOverDirectRolesResponse>()
             .refuses(&[PermissionMissing, GroupMappingNotFound, OrganisationArchived])
-            .refuses(&[OrganisationSuspended])
+            .refuses(&[OrganisationSuspended, DirectoryOff])
             .forward::<TakeOverDirectRolesRequest>(),
         Operation::post("/api/group-mapping-changes/{id}/undo", 200)
             .named("undoGroupMappingChange", "Undo a change or a deletion of a group mapping")
@@ -183,6 +183,7 @@ impl Operation {
             .refuses(&[PermissionMissing, GrantCeilingExceeded, DirectoryNotFound])
             .refuses(&[OrganisationNotFound, ApplicationNotFound, GroupMappingExists])
             .refuses(&[GroupLimitReached, OrganisationArchived, OrganisationSuspended])
+            .refuses(&[DirectoryOff])
     }
 }
 

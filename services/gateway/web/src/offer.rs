@@ -1,11 +1,16 @@
 //! What an invitation offers, in words for the invitee.
 
-use api::organisation::v1::{Invitation, OwnInvitation};
+use api::{
+    identity::v1::{FindDirectoryRequest, FindDirectoryResponse, GetUserRequest, User},
+    organisation::v1::{Invitation, OwnInvitation},
+};
 use kernel::Time;
+use service::Auth;
+use tonic::Status;
 
 use crate::{
     days,
-    http::timestamp::moment,
+    http::{clients::Gateway, timestamp::moment},
     language::{application_role_list, role_list},
     markup_with, translate, translate_with,
 };
@@ -28,7 +33,32 @@ pub struct Offer {
 }
 
 impl Offer {
-    pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
+    /// Returns the offers of those of a person's invitations that they can accept.
+    pub async fn of_all(
+        gateway: &Gateway,
+        person: &Auth,
+        invitations: Vec<OwnInvitation>,
+    ) -> Result<Vec<Self>, Status> {
+        let first = invitations.iter().find_map(|own| own.invitation.clone());
+        let now = gateway.clock.now();
+        let mut offers =
+            Vec::from_iter(invitations.into_iter().filter_map(|own| Self::of(own, now)));
+        let Some(Invitation { email, invitee_id: id, .. }) = first else { return Ok(offers) };
+        let mut directories = gateway.directories(Auth::Anonymous);
+        let directory =
+            directories.find_directory(FindDirectoryRequest { email }).await?.into_inner();
+        if !directory.root_id.is_empty() {
+            let request = GetUserRequest { id, ..Default::default() };
+            let user = gateway.users(person.clone()).get_user(request).await?.into_inner().user;
+            let user = user.unwrap_or_default();
+            for offer in &mut offers {
+                offer.terms.extend(managed_term(&user, &directory, &offer.root));
+            }
+        }
+        Ok(offers)
+    }
+
+    fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
         let organisation = invitation.organisation_display_name;
         let mut application = invitation.application_display_name;
         let zone = invitation.time_zone;
@@ -92,4 +122,11 @@ pub fn terms(invitation: &Invitation, zone: &str, now: Time) -> Vec<String> {
     let until = invitation.membership_expires_at.map(|until| say("term-until", until));
     let below = invitation.applies_below.then(|| translate("term-below"));
     [below, approval, from, until].into_iter().flatten().collect()
+}
+
+/// Says who manages an account, if that is another root than the one which has invited it.
+pub fn managed_term(user: &User, directory: &FindDirectoryResponse, root: &str) -> Option<String> {
+    let is_bound = !user.directory_id.is_empty() || !user.provisioned_by_id.is_empty();
+    (is_bound && !directory.root_id.is_empty() && directory.root_id != root)
+        .then(|| translate_with("join-managed", "directory", &directory.display_name))
 }

@@ -83,6 +83,7 @@ pub(crate) async fn export_directories(
         ),
         display_name: row.display_name,
         root_id: api::optional_id(row.root_id),
+        is_off: row.is_off,
     };
     Ok(ExportDirectoriesResponse { directories: rows.into_iter().map(convert).collect() })
 }
@@ -170,7 +171,7 @@ mod tests {
             version: 1,
             domains: directory.domains,
             display_name: directory.display_name,
-            root_id: String::new(),
+            ..Default::default()
         };
         assert_eq!(exported.into_inner().directories, [expected]);
         for mut other in ["gateway", "mailer", "notification"].map(client_of) {

@@ -81,6 +81,7 @@ impl From<Error> for Status {
             Error::DirectoryDomainTaken(..) => DirectoryDomainTaken,
             Error::TooManyDirectories => TooManyDirectories,
             Error::DirectoryOff => DirectoryOff,
+            Error::AccountIsStaff => AccountManagedByRoot,
             Error::DomainNotProved { .. } => DomainNotProved,
             Error::SocialProviderNotFound => SocialProviderNotFound,
             Error::SocialProviderExists => SocialProviderExists,

@@ -43,6 +43,7 @@ pub(crate) async fn publish_change(
         fields,
         display_name: row.display_name.clone(),
         root_id: api::optional_id(row.root_id),
+        is_off: row.is_off,
     };
     service::publish(
         tx,

@@ -34,6 +34,14 @@ impl Standings {
         Ok(())
     }
 
+    pub(crate) async fn of_one(
+        identity: &Identity,
+        root: Uuid,
+        account: Uuid,
+    ) -> Result<Self, Error> {
+        Ok(Self(ask(identity, root, &[account], false).await?.standings))
+    }
+
     /// Returns the standings that limit a manager. `None` for staff, who decide about every account.
     pub(crate) async fn limiting(
         identity: &Identity,
@@ -55,6 +63,11 @@ impl Standings {
     pub(crate) fn of(&self, account: &user::Model) -> Option<&AccountStanding> {
         let standing = self.0.get(&account.id.to_string());
         standing.filter(|standing| !standing.is_staff && !account.is_platform_owner)
+    }
+
+    /// Returns true if an account uses nothing outside the root.
+    pub(crate) fn is_exclusive(&self, account: &user::Model) -> bool {
+        self.of(account).is_some_and(|standing| standing.is_exclusive)
     }
 
     /// Returns true if the root may decide about an account: it is a member or bound there, and uses nothing else.

@@ -1,7 +1,8 @@
 //! What follows an SSO sign-in: the person joins the organisation that their directory names.
 //!
 //! The invitation is made before the challenge, so that the organisation's sign-in policy counts, unless the account's
-//! holder must agree first. It is accepted in the person's name once they have a session. If that fails, it stays pending, and their next sign-in tries again.
+//! holder must agree first. It is accepted in the person's name once they have a session. If that fails, it stays
+//! pending, and their next sign-in tries again.
 
 use api::{
     identity::v1::SessionTokens,
@@ -36,9 +37,11 @@ pub(crate) async fn is_deactivated(
     let database = identity.database.read();
     let Some(email) = verified.filter(|_| row.root_id.is_some()) else { return Ok(false) };
     let account = user::of_email(email).one(database).await?;
-    let Some(account) = account.filter(|it| !it.is_bound_to(row.id)) else { return Ok(false) };
+    let Some(account) = account.filter(|account| !account.is_bound_to(row.id)) else {
+        return Ok(false);
+    };
     let record = scim_user::Entity::find_by_id((account.id, row.id)).one(database).await?;
-    Ok(record.is_some_and(|it| !it.is_active)
+    Ok(record.is_some_and(|record| !record.is_active)
         && user::of_subject(row.id, subject).one(database).await?.is_none())
 }
 
@@ -51,7 +54,8 @@ pub(crate) async fn offer(
     locale: &str,
 ) -> Result<Option<Uuid>, Error> {
     let linked = user::of_subject(row.id, subject).one(identity.database.read()).await?;
-    let Some(email) = linked.map(|it| it.email).or(verified.map(ToString::to_string)) else {
+    let Some(email) = linked.map(|account| account.email).or(verified.map(ToString::to_string))
+    else {
         return Ok(None);
     };
     Ok(parse_id(&ask(identity, row.id, email, locale).await?.organisation_id).ok())

@@ -52,8 +52,11 @@ use tokio::sync::Semaphore;
 
 use self::provider::{Client, metadata::Metadata, metrics};
 use crate::{
-    Identity, entity::directory, error::Error, foundation::directory_changes::publish_change,
-    sso_and_scim::domain_proofs,
+    Identity,
+    entity::directory,
+    error::Error,
+    foundation::directory_changes::publish_change,
+    sso_and_scim::{domain_proofs, domain_proofs::dns::Dns},
 };
 
 /// Directories (SSO identity providers) of the platform.
@@ -66,6 +69,7 @@ pub(crate) struct Connections {
     http: HttpClient,
     /// For the URLs that a root has chosen. It calls only public addresses.
     customers_http: HttpClient,
+    pub dns: Dns,
     /// The endpoints and keys of each provider and issuer, for a minute.
     metadata: moka::future::Cache<(Uuid, String), Arc<Metadata>>,
     /// Encrypts client secrets, LDAP passwords and pending authorisations.
@@ -91,6 +95,7 @@ impl Connections {
         Self {
             http: HttpClient::for_directories(&infra.settings),
             customers_http: HttpClient::new(&infra.settings),
+            dns: Dns::new(infra.settings.dns_server),
             metadata: moka::future::Cache::builder()
                 .max_capacity(MAX_DIRECTORIES)
                 .time_to_live(std::time::Duration::from_secs(60))

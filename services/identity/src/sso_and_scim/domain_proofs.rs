@@ -35,7 +35,7 @@ pub(crate) async fn want(
         checked_at: None,
     };
     let known = OnConflict::columns([Column::DirectoryId, Column::Domain]).do_nothing().to_owned();
-    let insert = Entity::insert_many(domains.iter().map(|it| new(it).into_active_model()));
+    let insert = Entity::insert_many(domains.iter().map(|domain| new(domain).into_active_model()));
     insert.on_conflict(known).exec_without_returning(&**tx).await.map(drop)
 }
 
@@ -85,7 +85,7 @@ pub(crate) async fn require_published(
     proof: &Model,
     value: String,
 ) -> Result<(), Error> {
-    match dns::has_record(identity, &proof.record_name(), &value).await {
+    match identity.directories.dns.has_record(&proof.record_name(), &value).await {
         Some(true) => Ok(()),
         Some(false) => Err(refusal(proof, value, "the record is not published yet")),
         None => Err(refusal(proof, value, "its name server has not answered")),
@@ -94,8 +94,8 @@ pub(crate) async fn require_published(
 
 /// Requires that each domain in use has a further record, which names a new provider, certificate or domain.
 ///
-/// Whoever has the keys is the provider, and SCIM can move every account to a further domain. So a stolen session at
-/// Usher must not be enough. The value also names the present certificates, so an old record brings no old key back.
+/// Each of these changes could hand all accounts to a stranger, so a stolen session at Usher must not be enough.
+/// The value also covers the present certificates, so that an old record cannot bring an old key back.
 pub(crate) async fn require_approval(
     identity: &Identity,
     row: &directory::Model,
@@ -133,11 +133,12 @@ pub(crate) async fn show(
             record_name: proof.record_name(),
             record_value: proof.record_value(),
             state: proof
-                .state(Some(root), claims.iter().find(|it| it.domain == proof.domain))
+                .state(Some(root), claims.iter().find(|claim| claim.domain == proof.domain))
                 .into(),
             is_in_use: !directory.is_draft && directory.domains.contains(&proof.domain),
         };
-        let shown = Vec::from_iter(proofs.iter().filter(|it| it.directory_id == id).map(describe));
+        let shown =
+            Vec::from_iter(proofs.iter().filter(|proof| proof.directory_id == id).map(describe));
         directory.domains = shown.iter().map(|proof| proof.domain.clone()).collect();
         directory.domain_proofs = shown;
     }

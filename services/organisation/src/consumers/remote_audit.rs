@@ -160,6 +160,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
         fields,
         display_name,
         root_id,
+        is_off,
     } = DirectoryChanged::decode(message.payload.as_slice()).ok()?;
     // A released or confirmed domain has no directory that is known here, so its record names the domain.
     let is_domain = directory_id.is_empty()
@@ -191,6 +192,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
             domains: domains.join(" "),
             display_name,
             root_id,
+            is_off,
             ..Default::default()
         }),
     })
@@ -394,7 +396,7 @@ mod tests {
         let found = history(&owner, &PLATFORM.to_string(), "directories.update").await.remove(0);
         assert_eq!(found.details, ["field=released_domain", "field=a.example"]);
         let database = fixture.service.database.read();
-        assert!(!directory::has_domain(database, PLATFORM, "a.example").await.unwrap());
+        assert!(!directory::has_domain(database, "a.example").await.unwrap());
     }
 
     async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(test_infra: TestInfra) {
@@ -423,8 +425,7 @@ mod tests {
             .await
             .unwrap();
             for domain in ["a.example", "b.example", "c.example", "example", "a.ex"] {
-                let is_known =
-                    directory::has_domain(fixture.service.database.read(), PLATFORM, domain).await;
+                let is_known = directory::has_domain(fixture.service.database.read(), domain).await;
                 assert_eq!(is_known.unwrap(), stored.split(' ').any(|it| it == domain), "{domain}");
             }
         }

@@ -1,7 +1,7 @@
 //! The operator manages what every directory grants. A root manages its own with `sso.manage`, within its tree.
 
-use kernel::{Time, Uuid};
-use sea_orm::EntityTrait as _;
+use kernel::Time;
+use sea_orm::entity::prelude::*;
 
 use crate::{
     domain::{
@@ -10,7 +10,7 @@ use crate::{
     },
     entity::{directory, group_mapping, organisation},
     error::Error,
-    foundation::{call::Call, resource_keys::require_operator},
+    foundation::{call::Call, change::Change, resource_keys::require_operator},
 };
 
 /// Requires a manager of a directory. Returns its root if they manage only that, and `None` for the operator.
@@ -32,16 +32,27 @@ pub(crate) async fn require_manager(
     }
 }
 
-/// Requires a manager of the directory of a mapping. Only the operator learns that there is no such mapping.
-pub(crate) async fn require_mapping_manager(
-    connection: &db::Connection,
+/// Is [`require_manager`] for a change. Only the operator changes a directory that is switched off.
+pub(crate) async fn require_to_change(
+    change: &Change<'_>,
     call: &Call,
-    mapping: Uuid,
-    now: Time,
+    directory: Uuid,
 ) -> Result<(), Error> {
+    let is_customer = require_manager(change, call, directory, change.now).await?.is_some();
+    let off = directory::Entity::find_by_id(directory).filter(directory::Column::IsOff.eq(true));
+    if is_customer && off.exists(change.connection()).await? {
+        return Err(Error::DirectoryOff);
+    }
+    Ok(())
+}
+
+/// Returns the directory of a mapping. Without one it is nil, so only the operator learns that there is no such mapping.
+pub(crate) async fn directory_of(
+    connection: &db::Connection,
+    mapping: Uuid,
+) -> Result<Uuid, DbErr> {
     let found = group_mapping::Entity::find_by_id(mapping).one(connection).await?;
-    let directory = found.map(|found| found.directory_id).unwrap_or_default();
-    require_manager(connection, call, directory, now).await.map(drop)
+    Ok(found.map(|found| found.directory_id).unwrap_or_default())
 }
 
 /// Returns true if a root may have its own directories, and the caller has `sso.manage` there.
@@ -58,7 +69,7 @@ pub(crate) async fn manages_sso(
 
 /// Returns the rights with which a manager lets a directory grant something at an organisation.
 ///
-/// A root's own directory grants nothing outside that root, whoever asks for it.
+/// A root's own directory grants nothing outside that root. Not even staff can make it.
 pub(crate) async fn rights_to_grant(
     connection: &db::Connection,
     call: &Call,

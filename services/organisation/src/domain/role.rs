@@ -27,11 +27,15 @@ pub(crate) struct Role {
 }
 
 impl Role {
-    /// Returns true if the role allows more in Usher than being a member. A root's own `user` never does.
+    /// Returns true if the role allows more in Usher than being a member.
+    ///
+    /// A root's own `user` defines what that is, unless its holders could sign in as an owner.
     pub(crate) fn is_administrative(&self) -> bool {
         let user = BuiltIn::User;
-        !self.key.eq_ignore_ascii_case(user.key())
-            && !self.permissions.is_subset_of(user.permissions())
+        if self.key.eq_ignore_ascii_case(user.key()) {
+            return self.permissions.contains(SsoManage);
+        }
+        !self.permissions.is_subset_of(user.permissions())
     }
 }
 

@@ -50,6 +50,7 @@ impl Error {
             Self::DepthExceeded { .. } => DepthExceeded,
             Self::MovePointless => MovePointless,
             Self::RootHasSso => RootHasSso,
+            Self::DirectoryOff => DirectoryOff,
             Self::UpgradeInProgress => UpgradeInProgress,
             Self::AccountManagedByRoot => AccountManagedByRoot,
             Self::RoleLeftBehind { .. } => RoleLeftBehind,

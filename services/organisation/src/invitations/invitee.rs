@@ -10,7 +10,7 @@ use tonic::{Code, Status};
 
 use crate::{
     Organisations,
-    entity::{directory, invitation, organisation::PLATFORM},
+    entity::{directory, invitation},
     error::Error,
     shared_rules::people::invited::{reset_name, set_name},
 };
@@ -27,7 +27,7 @@ pub(crate) async fn find_or_create_invitee(
 ) -> Result<Uuid, Error> {
     let mut users = identity_client(service).await?;
     let domain = earlier.email.rsplit('@').next().unwrap_or_default();
-    if directory::has_domain(service.database.read(), PLATFORM, domain).await? {
+    if directory::has_domain(service.database.read(), domain).await? {
         let request = GetUserRequest { id: earlier.invitee_id.to_string(), ..Default::default() };
         let invitee = match users.get_user(request).await {
             Err(status) if status.code() == Code::NotFound => None,

@@ -44,6 +44,7 @@ CREATE TABLE mailbox_keys (
 -- The roots that manage their own directories. No row is rewritten.
 ALTER TABLE organisations ADD COLUMN allows_own_sso boolean NOT NULL DEFAULT false;
 ALTER TABLE directories ADD COLUMN root_id uuid;
+ALTER TABLE directories ADD COLUMN is_off boolean NOT NULL DEFAULT false;
 CREATE INDEX directories_of_root ON directories (root_id) WHERE root_id IS NOT NULL;
 -- A role that had all permissions gets `sso.manage`, or it could no longer grant the role `owner`.
 UPDATE roles SET permissions = permissions | 536870912 WHERE permissions & 268435455 = 268435455;

@@ -6,18 +6,21 @@ use api::organisation::v1::{
     AccountStanding, CountMembersAtDomainsRequest, CountMembersAtDomainsResponse,
     GetAccountStandingsRequest, GetAccountStandingsResponse,
 };
-use kernel::{Fields, MailDomain, Malformed, Uuid, parse_id};
-use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use kernel::{Fields, MailDomain, Malformed, Time, Uuid, parse_id};
+use sea_orm::{
+    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+};
 use service::batch;
 
 use crate::{
     Organisations,
-    domain::permission::Permission,
+    domain::{MAX_UNDO_TIME, permission::Permission},
     entity::{
-        ancestor,
+        access_request, ancestor,
         membership::{self, Column},
         organisation::{self, PLATFORM},
-        person,
+        person, removal,
     },
     error::Error,
     foundation::call::Call,
@@ -52,12 +55,14 @@ pub(crate) async fn get(
     let in_root = Condition::all().add(ancestor::is_within(Column::OrganisationId, root));
     let members = members_where(in_root.add(Column::LacksConsent.eq(false))).await?;
 
+    let recallable = recallable_elsewhere(database, root, &users, service.clock.now()).await?;
+
     let mut standings = HashMap::new();
     for user in &users {
         let standing = AccountStanding {
             is_staff: staff.contains(user),
             is_member: members.contains(user),
-            is_exclusive: exclusive.contains_key(user),
+            is_exclusive: exclusive.contains_key(user) && !recallable.contains(user),
             other_organisation_names: if show_names {
                 other_organisations(database, *user, root).await?
             } else {
@@ -71,6 +76,31 @@ pub(crate) async fn get(
         false => String::new(),
     };
     Ok(GetAccountStandingsResponse { standings, root_name })
+}
+
+/// Returns those of the people whom another tenant can bring back without them, by undoing a removal or a rejection.
+async fn recallable_elsewhere(
+    connection: &db::Connection,
+    root: Uuid,
+    users: &[Uuid],
+    now: Time,
+) -> Result<Vec<Uuid>, DbErr> {
+    use access_request::{Column as Request, State};
+    let removed = removal::undoable(now)
+        .select_only()
+        .column(removal::Column::SubjectId)
+        .filter(removal::Column::SubjectId.is_in(users.iter().copied()))
+        .filter(ancestor::is_within(removal::Column::OrganisationId, root).not());
+    let rejected = access_request::Entity::find()
+        .select_only()
+        .column(Request::RequesterId)
+        .filter(Request::RequesterId.is_in(users.iter().copied()))
+        .filter(Request::State.eq(State::Rejected))
+        .filter(Request::DecidedAt.gt(now - MAX_UNDO_TIME))
+        .filter(ancestor::is_within(Request::OrganisationId, root).not());
+    let mut people: Vec<Uuid> = removed.into_tuple().all(connection).await?;
+    people.extend(rejected.into_tuple::<Uuid>().all(connection).await?);
+    Ok(people)
 }
 
 /// Returns the names of a person's organisations outside a root.
@@ -111,8 +141,9 @@ pub(crate) async fn count_at_domains(
 
     let members = membership::Entity::find().select_only().column(Column::SubjectId);
     let members = members.filter(ancestor::is_within(Column::OrganisationId, root));
-    let at_domains =
-        domains.iter().map(|it| person::Column::Email.ends_with(format!("@{}", it.as_str())));
+    let at_domains = domains
+        .iter()
+        .map(|domain| person::Column::Email.ends_with(format!("@{}", domain.as_str())));
     let people = person::Entity::find()
         .filter(person::Column::UserId.in_subquery(members.into_query()))
         .filter(at_domains.fold(Condition::any(), Condition::add));

@@ -39,7 +39,9 @@ use crate::{
 /// The claim of one root to accounts.
 pub(crate) struct Ownership {
     pub root: Uuid,
-    /// The directories that the root manages, or that have a mapping to the tree. Those without one to another tree are the root's own.
+    /// The directories that the root manages, or that have a mapping to the tree.
+    ///
+    /// Those without a mapping to another tree are the root's own.
     pub directories: Vec<Uuid>,
 }
 
@@ -48,7 +50,7 @@ impl Ownership {
         let mapped = mapped_directories().filter(is_inside(root, Mapping::OrganisationId));
         let mut directories: Vec<Uuid> = mapped.into_tuple().all(connection).await?;
         let managed = directory::of_root(root).all(connection).await?;
-        directories.extend(managed.iter().map(|it| it.id));
+        directories.extend(managed.iter().map(|directory| directory.id));
         directories.sort();
         directories.dedup();
         Ok(Self { root, directories })

@@ -36,7 +36,6 @@ pub(crate) const FACTOR: &[Row] = &[
     (Field("display_name"), "display_name", "name-wrong"),
     (Reason(CodeWrong), "code", "factor-code-wrong"),
     (Reason(PasskeyInvalid), "passkey-button", "passkey-unknown"),
-    (Reason(LastOwner), "step", "managed-account.last-owner"),
     (Reason(TooManyAttempts), "code", "too-many-attempts"),
 ];
 

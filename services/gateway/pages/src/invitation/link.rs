@@ -11,10 +11,8 @@ use axum::{
 };
 use gateway_web::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    language,
-    language::translate_with,
-    markup_with,
-    offer::{access, terms},
+    language, markup_with,
+    offer::{access, managed_term, terms},
     openid::follow_appearance,
     page,
     request_context::{person, set_appearance, set_help, user},
@@ -152,13 +150,11 @@ impl Link {
         let invitee = invitee.map_err(own_call_problem)?;
         let mut directory = directory?.into_inner();
         let mut terms = terms(&invitation, "", gateway.clock.now());
-        if !directory.root_id.is_empty() && directory.root_id != answer.root_id {
-            if invitee.directory_id.is_empty() && invitee.provisioned_by_id.is_empty() {
-                // The directory of another root has nothing to do with this person.
-                directory.display_name.clear();
-            } else {
-                terms.push(translate_with("join-managed", "directory", &directory.display_name));
-            }
+        match managed_term(&invitee, &directory, &answer.root_id) {
+            Some(term) => terms.push(term),
+            None if directory.root_id.is_empty() || directory.root_id == answer.root_id => {}
+            // The directory of another root has nothing to do with this person.
+            None => directory.display_name.clear(),
         }
         let policy = answer.sign_in_policy.unwrap_or_default();
         let awaits_sso = !invitee.provisioned_by_id.is_empty()

@@ -54,12 +54,11 @@ impl RelatedInvitations {
             // The page leads on to the application, which the person cannot enter yet.
             answer.invitations.clear();
         }
-        let now = gateway.clock.now();
         let next = local_path(next);
         Ok(Self {
             path: path_with_next(&format!("/own-invitations/{id}/related"), next),
             destination: destination(next, answer.redirect_url),
-            offers: answer.invitations.into_iter().filter_map(|it| Offer::of(it, now)).collect(),
+            offers: Offer::of_all(gateway, person, answer.invitations).await?,
             refusal: String::new(),
         })
     }

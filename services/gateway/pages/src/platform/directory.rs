@@ -120,7 +120,7 @@ impl OneDirectory {
             conflicts = Conflicts::first(gateway, person, id, tabs.is_platform_owner).await?;
         }
         let mut checklist = None;
-        if let Some(own) = stored.clone().filter(|it| !it.root_id.is_empty()) {
+        if let Some(own) = stored.clone().filter(|directory| !directory.root_id.is_empty()) {
             checklist =
                 Some(Checklist::read(gateway, person, &tabs, own, !conflicts.is_empty()).await?);
         }
@@ -157,7 +157,7 @@ impl OneDirectory {
 
     /// Returns true for a root's draft that does not know its provider yet.
     fn lacks_provider(&self) -> bool {
-        self.stored.as_ref().is_some_and(|it| it.issuer.is_empty())
+        self.stored.as_ref().is_some_and(|stored| stored.issuer.is_empty())
     }
 
     /// Answers with the page. Its button for a trial sign-in leads to the identity provider.
@@ -370,5 +370,8 @@ fn read(form: &Form) -> Directory {
 
 pub(crate) fn typed_domains(form: &Form) -> Vec<String> {
     let words = form.text("domains").split(|c: char| c.is_whitespace() || c == ',');
-    words.filter(|it| !it.is_empty()).map(|it| it.trim_start_matches('@').to_owned()).collect()
+    words
+        .filter(|word| !word.is_empty())
+        .map(|word| word.trim_start_matches('@').to_owned())
+        .collect()
 }

@@ -85,7 +85,9 @@ pub(super) async fn change(
 
 fn read_ticks(form: &Form, joining: &mut DirectoryJoining) -> Result<(), FormErrors> {
     joining.roles = form.texts("roles").map(str::to_owned).collect();
-    for (application, role) in form.texts("application_roles").filter_map(|it| it.split_once(' ')) {
+    for (application, role) in
+        form.texts("application_roles").filter_map(|ticked| ticked.split_once(' '))
+    {
         if !joining.application_id.is_empty() && joining.application_id != application {
             return Err(FormErrors::one("applications", translate("joining.one-application")));
         }

@@ -111,7 +111,7 @@ pub async fn invitations_for(
     own.retain(|own| {
         named.is_empty() || own.invitation.as_ref().is_some_and(|it| it.organisation_id == named)
     });
-    own.into_iter().filter_map(|it| Offer::of(it, gateway.clock.now())).collect()
+    Offer::of_all(gateway, person, own).await.unwrap_or_default()
 }
 
 /// Gives the page the branding and the help text of an application. Returns the page at which people enter it.

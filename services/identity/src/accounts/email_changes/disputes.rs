@@ -22,12 +22,13 @@ use crate::{
     Identity,
     authentication::authenticators::sign_in_methods::remove_links,
     entity::{
-        domain_claim,
+        directory, domain_claim,
         ticket::{self, Column, Purpose},
         user,
     },
     error::Error,
     foundation::{
+        bindings,
         email_addresses::{find_invited_holder, free_address, set_addresses},
         events::{publish_fields, publish_names},
         links::{send, single_use},
@@ -135,7 +136,30 @@ pub(crate) async fn end(
     tell(identity, tx, user, loser).await?;
     let fields = changed_fields(tx, user, &after).await?;
     publish_names(identity, tx, UserChange::Email, user.id, fields, by).await?;
+    if after.email != user.email
+        && let Some(released) = release_from_root(identity, tx, &after).await?
+    {
+        return Ok(released);
+    }
     Ok(user::Model { updated_at: std::cmp::max(now, user.updated_at), ..after })
+}
+
+/// Ends the provisioning by a root's own directory, whose SCIM could take the account back. Returns the changed user.
+///
+/// Event: `identity.user.changed.v1`.
+async fn release_from_root(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+) -> Result<Option<user::Model>, DbErr> {
+    let Some(id) = user.provisioned_by else { return Ok(None) };
+    let found = directory::Entity::find_by_id(id).one(&**tx).await?;
+    if found.is_none_or(|row| row.root_id.is_none()) {
+        return Ok(None);
+    }
+    let Some(stored) = user::lock(tx, user.id).await? else { return Ok(None) };
+    bindings::unbind(identity, tx, &stored, id).await?;
+    user::lock(tx, user.id).await
 }
 
 /// Emails the state of a dispute to one of its addresses. The email has no link, so its ticket is used already.

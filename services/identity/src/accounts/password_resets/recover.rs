@@ -38,10 +38,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     let unknown = || format!("no account has the address {email}");
     let id = user.with_context(unknown)?.id;
     let tx = identity.database.begin().await?;
-    let user = user::lock(&tx, id).await?.with_context(unknown)?;
-    if user.is_provisioned_for_sso() {
-        bail!("a directory provisions this account with SCIM, so it can sign in only with SSO");
-    }
+    let mut user = user::lock(&tx, id).await?.with_context(unknown)?;
     match user.status {
         user::Status::Active => {}
         user::Status::Suspended => {
@@ -53,7 +50,10 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     }
     if user.is_disputed() {
         let ended = disputes::end(&identity, &tx, &user, &email, None).await;
-        ended.map_err(|error| anyhow!(Status::from(error).message().to_owned()))?;
+        user = ended.map_err(|error| anyhow!(Status::from(error).message().to_owned()))?;
+    }
+    if user.is_provisioned_for_sso() {
+        bail!("a directory provisions this account with SCIM, so it can sign in only with SSO");
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
     directory_binding::unlink(&tx, user::Column::Id.eq(user.id), now).await?;

@@ -49,7 +49,7 @@ pub(crate) async fn send(
     if is_vouched {
         require_manager(identity, caller).await?;
     }
-    if sso::required::fetch(identity, &user).await? {
+    if sso::required::prevents_reset(identity, &user).await? {
         return Err(Error::DirectoryRequired);
     }
     let by = caller.subject.to_string();

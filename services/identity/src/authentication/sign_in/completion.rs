@@ -9,6 +9,7 @@ use super::{
     new_session::admit,
     only_active_users::{may_email_link, require_usable},
     recent_factor_step_up, remembered_browsers,
+    sso::customer_limits,
 };
 use crate::{
     Identity,
@@ -35,6 +36,7 @@ pub(crate) async fn end(
     if found.step(identity) != Step::Done {
         return Err(Error::StepWrong);
     }
+    customer_limits::require_to_end(identity, &found).await?;
     grounds::require_link(identity, &found).await?;
     // A person who comes from their directory needs no password.
     let needs_password = found.progress.federated_login.is_none();

@@ -4,7 +4,7 @@ use api::organisation::v1::{
     join_link_service_client::JoinLinkServiceClient,
 };
 use db::Transaction;
-use kernel::{EmailAddress, PersonName, Uuid, parse_id};
+use kernel::{PersonName, Uuid, parse_id};
 use service::Auth;
 use tonic::Code;
 
@@ -135,10 +135,7 @@ impl Invitee {
         if user.status != user::Status::Invited {
             return Err(Error::AlreadyEnrolled);
         }
-        if self.wants_directory
-            && let Ok(email) = EmailAddress::parse(&user.email)
-            && directory::of_address(tx, &email).await?.is_some()
-        {
+        if self.wants_directory && directory::is_on_at(tx, user.domain()).await? {
             return Err(Error::DirectoryRequired);
         }
         let progress =

@@ -1,6 +1,6 @@
 use api::identity::v1::{RefreshSessionRequest, RefreshSessionResponse};
 
-use super::recent_factor_step_up::require_strength;
+use super::{recent_factor_step_up::require_strength, sso::customer_limits};
 use crate::{
     Identity, authentication::sessions::refresh_token_rotation::rotate, entity::session,
     error::Error,
@@ -20,8 +20,9 @@ pub(crate) async fn refresh_session(
     let sealed = identity.refresh_key.open(&refresh_token).ok_or(Error::RefreshTokenInvalid)?;
 
     let signed_in = identity.find_signed_in(sealed.id).await?;
-    let signed_in = signed_in.filter(|(session, _)| session.generation == sealed.generation);
-    if let Some((session, user)) = &signed_in {
+    let mut signed_in = signed_in.filter(|(session, _)| session.generation == sealed.generation);
+    if let Some((session, user)) = &mut signed_in {
+        customer_limits::recheck_mfa(identity, user.id, &mut session.methods).await?;
         require_strength(identity, session, user).await?;
     }
     if sealed.generation == session::BROWSER {

@@ -113,7 +113,7 @@ async fn redeem(
     };
     let client = client::authenticate(identity, client_request).await?;
     // `sign_in` is the person's sign-in to this application. It is separate from their session at Usher.
-    let Grant { generation, session: sign_in, user, last_used_at } = grant?;
+    let Grant { generation, session: mut sign_in, user, last_used_at } = grant?;
     if let Proof::Code { redirect_url, verifier, .. } = &proof {
         pkce::require_same_request(&sign_in, redirect_url, verifier)?;
     }
@@ -124,6 +124,8 @@ async fn redeem(
     let Some(user) = user else {
         return end_grant(identity, id, why_ended(&sign_in, identity.clock.now())).await;
     };
+    Box::pin(sso::customer_limits::recheck_mfa(identity, sign_in.user_id, &mut sign_in.methods))
+        .await?;
     if !client.admits(identity, &sign_in) {
         return end_grant(identity, id, GrantRefusal::AccessLost).await;
     }

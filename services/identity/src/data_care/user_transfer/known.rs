@@ -4,8 +4,9 @@ use std::collections::{HashMap, HashSet};
 
 use db::{DbErr, by_keys};
 use kernel::Uuid;
+use sea_orm::{ColumnTrait as _, QueryFilter as _};
 
-use crate::entity::{former_user, imported_person, service_account, user};
+use crate::entity::{directory, former_user, imported_person, service_account, user};
 
 #[derive(Default)]
 pub(super) struct Known {
@@ -17,6 +18,8 @@ pub(super) struct Known {
     pub of_source: HashSet<Uuid>,
     /// The identifiers of former users and service accounts.
     pub reserved: HashSet<Uuid>,
+    /// Those directories of the users that a root manages itself.
+    pub directories_of_roots: Vec<Uuid>,
 }
 
 impl Known {
@@ -51,7 +54,13 @@ impl Known {
             by_keys::<service_account::Entity, _>(connection, &[service_account::Column::Id], ids);
         reserved.extend(accounts.all(connection).await?.iter().map(|it| it.id));
 
+        let bound =
+            users.iter().flat_map(|user| [user.directory_id, user.provisioned_by]).flatten();
+        let of_roots = directory::of_roots()
+            .filter(directory::Column::Id.is_in(HashSet::<Uuid>::from_iter(bound)));
+
         Ok(Self {
+            directories_of_roots: of_roots.into_tuple().all(connection).await?,
             imported: imported.into_iter().map(|it| (it.subject_hash.clone(), it)).collect(),
             user_of_email: users.iter().map(|user| (user.email.clone(), user.id)).collect(),
             users: users.into_iter().map(|user| (user.id, user)).collect(),

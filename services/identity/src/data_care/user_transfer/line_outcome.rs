@@ -13,7 +13,7 @@
 use std::collections::{HashMap, HashSet};
 
 use kernel::{Uuid, is_reserved_id, random_id};
-use transfer::{Entry, subject_as_id};
+use transfer::{Entry, PLATFORM, subject_as_id};
 
 use super::{known::Known, row::Row};
 use crate::entity::{
@@ -102,6 +102,7 @@ impl<'a> Matcher<'a> {
             Action::Skip => return Ok(action),
         };
         self.require_own_subjects(entry, id)?;
+        self.require_no_managed_staff(entry, id)?;
         let Some(row) = row else { return Ok(action) };
         let is_changed = earlier.is_none_or(|it| {
             it.account_hash != row.account_hash && it.account_hash != row.hash_without_parts
@@ -194,6 +195,20 @@ impl<'a> Matcher<'a> {
         } else {
             None
         }
+    }
+
+    /// Refuses a role at the platform for an account that a root's own directory has bound.
+    fn require_no_managed_staff(&self, entry: &Entry, user: Uuid) -> Result<(), String> {
+        let Some(user) = self.known.users.get(&user) else { return Ok(()) };
+        let is_managed = self.known.directories_of_roots.iter().any(|id| user.is_bound_to(*id));
+        let mut memberships = entry.person.memberships.iter();
+        if is_managed && memberships.any(|membership| membership.organisation == PLATFORM) {
+            return Err(
+                "a customer's own SSO manages the account, so it gets no role at the platform"
+                    .into(),
+            );
+        }
+        Ok(())
     }
 
     /// Refuses a subject by which an application could know somebody else than this user.

@@ -36,7 +36,10 @@ pub(crate) async fn is_work_address(
         return Ok(true);
     }
     let account = user::Entity::find().filter(user::Column::Email.eq(address));
-    Ok(account.one(connection).await?.is_some_and(|it| it.is_bound_to(claim.directory_id)))
+    Ok(account
+        .one(connection)
+        .await?
+        .is_some_and(|account| account.is_bound_to(claim.directory_id)))
 }
 
 /// Notes the root of the claims of a directory that has these domains now. A root's own releases its other domains, so

@@ -8,11 +8,16 @@ use service::Infra;
 use super::{findings, secret_health};
 use crate::{
     Identity, NAME,
-    entity::directory::{self, Column},
+    entity::{
+        directory::{self, Column},
+        domain_proof,
+    },
 };
 
 /// Directories that `usher doctor` tests: first those whose secret needs renewal, then the latest failures.
 const MAX_EXAMINED: u64 = 100;
+/// Internal: domains of customers whose TXT record `usher doctor` looks up.
+const MAX_TESTED_DOMAINS: u64 = 5;
 
 /// Tests the platform's active directories at the same time, for `usher doctor`. Returns the name and the findings of each.
 ///
@@ -40,5 +45,29 @@ pub async fn check_all_directories(
         let finding = findings::warning("provider", "not tested", hint);
         results.push((format!("{untested} more"), vec![finding]));
     }
+    results.extend(check_dns(&identity).await?.map(|found| ("domains".to_owned(), vec![found])));
     Ok(results)
+}
+
+/// Looks up the records of several domains, because one customer's own name server may be down. `None` without any.
+async fn check_dns(identity: &Identity) -> Result<Option<DirectoryFinding>, DbErr> {
+    let proofs = domain_proof::Entity::find().limit(MAX_TESTED_DOMAINS);
+    let proofs = proofs.all(identity.database.read()).await?;
+    if proofs.is_empty() {
+        return Ok(None);
+    }
+    let is_answered = async |proof: &domain_proof::Model| {
+        identity
+            .directories
+            .dns
+            .has_record(&proof.record_name(), &proof.record_value())
+            .await
+            .is_some()
+    };
+    Ok(Some(if join_all(proofs.iter().map(is_answered)).await.contains(&true) {
+        findings::good("DNS", "the name server answers")
+    } else {
+        let hint = "customers cannot prove domains: set dns_server to a resolver for public names";
+        findings::warning("DNS", "the name server does not answer", hint)
+    }))
 }

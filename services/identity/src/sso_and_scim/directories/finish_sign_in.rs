@@ -193,8 +193,8 @@ async fn sign_in(
     if let Some((account, organisation)) = account.as_ref().zip(joining) {
         policy = policy.and(Policy::fetch(identity, account.id, Some(organisation)).await?);
     }
-    let is_unbound =
-        row.root_id.is_some() && account.as_ref().is_some_and(|it| !it.is_bound_to(row.id));
+    let is_unbound = row.root_id.is_some()
+        && account.as_ref().is_some_and(|account| !account.is_bound_to(row.id));
     let needs_consent = is_unbound && (needs_proof || pending.session.is_some());
     if let (Some(user), Some(id), false) =
         (waiting_user, account.as_ref().map(|account| account.id), needs_proof || needs_consent)

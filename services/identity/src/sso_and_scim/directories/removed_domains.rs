@@ -170,8 +170,9 @@ async fn release_accounts(tx: &Transaction, row: &Model, now: Time) -> Result<bo
     {
         let domains = directory_domain::of(tx, successor).await?;
         let all = linked.iter().chain(&provisioned);
-        for account in all.filter(|it| it.is_at(&domains) && it.needs_directory()) {
-            let released = user::lock(tx, account.id).await?.filter(|it| it.directory_id.is_none());
+        for account in all.filter(|account| account.is_at(&domains) && account.needs_directory()) {
+            let released =
+                user::lock(tx, account.id).await?.filter(|locked| locked.directory_id.is_none());
             let Some(before) = released else { continue };
             let mut after = before.clone();
             directory_binding::link_without_subject(&mut after, successor);

@@ -6,7 +6,8 @@ use api::identity::v1::Directory;
 use db::Transaction;
 use kernel::{DisplayName, Fields, MailDomain, Malformed, Mask, parse_id};
 use sea_orm::{
-    ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder as _,
+    ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder as _, QuerySelect as _,
+    QueryTrait as _, SelectExt as _,
     sea_query::{Expr, OnConflict},
 };
 use url::Url;
@@ -18,7 +19,7 @@ use crate::{
     entity::{
         directory,
         directory_domain::{self, Column},
-        domain_claim, domain_proof,
+        domain_claim, domain_proof, user,
     },
     error::Error,
     sso_and_scim::domain_proofs,
@@ -112,6 +113,12 @@ impl Settings {
             if wanted.domains.is_empty() {
                 fields.reject("directory.domains", Malformed("at least one domain"));
             }
+            // Under a public suffix, anybody could register the name of the record that proves it.
+            let is_public = |domain: &String| psl::domain_str(domain).is_none();
+            if row.root_id.is_some() && self.domains.iter().any(is_public) {
+                let expected = Malformed("your own domains, and no public suffix such as co.uk");
+                fields.reject("directory.domains", expected);
+            }
         }
         if mask.has("search_organisation_ids") {
             let parse = |text: &str| parse_id(text).map(|id| id.to_string());
@@ -172,14 +179,35 @@ pub(crate) async fn store_domains(
         .exec_without_returning(&**tx)
         .await?;
     require_free(tx, row, domains).await?;
+    let is_added = |domain: &&String| former.iter().all(|known| known.domain != **domain);
+    let added = Vec::from_iter(domains.iter().filter(is_added));
+    if row.root_id.is_some() {
+        require_none_provisioned(tx, &added).await?;
+    }
     domain_claim::follow(tx, row, domains).await?;
     // Staff have confirmed a domain for another root without knowing of this claim.
-    let added = domains.iter().filter(|domain| former.iter().all(|it| it.domain != **domain));
     let update = domain_proof::Entity::update_many()
         .col_expr(domain_proof::Column::IsConfirmed, Expr::value(false))
         .filter(domain_proof::Column::Domain.is_in(added))
         .filter(domain_proof::Column::DirectoryId.ne(row.id));
     Ok(update.exec(&**tx).await.map(drop)?)
+}
+
+/// Refuses a root a domain at which a directory of the platform still provisions an account.
+///
+/// Two directories would manage it. The platform's groups could give it a platform role, or keep it from leaving the root.
+async fn require_none_provisioned(tx: &Transaction, domains: &[&String]) -> Result<(), Error> {
+    let of_platform = directory::Entity::find().select_only().column(directory::Column::Id);
+    let of_platform = of_platform.filter(directory::Column::RootId.is_null()).into_query();
+    for domain in domains {
+        let provisioned = user::Entity::find()
+            .filter(user::Column::ProvisionedBy.in_subquery(of_platform.clone()))
+            .filter(user::Column::Email.ends_with(format!("@{domain}")));
+        if provisioned.exists(&**tx).await? {
+            return Err(Error::DirectoryDomainTaken((*domain).clone(), None));
+        }
+    }
+    Ok(())
 }
 
 async fn require_free(

@@ -106,14 +106,11 @@ pub(super) async fn find_account(
         Err(failure) => return Ok(Err(failure)),
     };
     let Some(account) = &matched.account else { return Ok(Ok(matched)) };
+    let mut is_staff = false;
     if let Some(root) = row.root_id {
-        let mut standings = Standings::default();
-        standings.add(identity, root, &[account.id]).await?;
-        let Some(standing) = standings.of(account) else {
-            let reason = "the address is in use outside the directory's organisation";
-            return Ok(Err(Failure::new(AccountUnusable, reason)));
-        };
-        matched.is_shared = !standing.is_exclusive;
+        let standings = Standings::of_one(identity, root, account.id).await?;
+        is_staff = standings.of(account).is_none();
+        matched.is_shared = !standings.is_exclusive(account);
         let now = identity.clock.now();
         if account.subject_at(row.id).is_none()
             && !standings.honours_vouch(database, row.id, account, now).await?
@@ -150,6 +147,11 @@ pub(super) async fn find_account(
         return Ok(Err(person.conflict(account)));
     } else if !is_usable {
         let reason = format!("the account {} is suspended, or two addresses want it", account.id);
+        return Ok(Err(Failure::new(AccountUnusable, reason)));
+    }
+    // Until their proof, staff look like any other outsider. The end of the challenge refuses them.
+    if is_staff && !matched.needs_proof {
+        let reason = "the address is in use outside the directory's organisation";
         return Ok(Err(Failure::new(AccountUnusable, reason)));
     }
     // A binding gives the account its user's address.

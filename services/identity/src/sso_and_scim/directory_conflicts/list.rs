@@ -44,7 +44,13 @@ pub(crate) async fn list(
         let Some(question) = Question::read(database, &domains, row).await? else { continue };
         let account = &question.wanted.account;
         let is_own = limits.as_ref().is_none_or(|limits| limits.is_own(directory, account));
-        conflicts.push(if is_own { describe(question) } else { describe_for_staff_only(question) });
+        // The claimant's account may have been released since, and is then none of the root's business.
+        let is_released =
+            question.own.as_ref().is_some_and(|own| !own.account.is_bound_to(directory));
+        let mut conflict =
+            if is_own { describe(question) } else { describe_for_staff_only(question) };
+        conflict.own_account.take_if(|_| limits.is_some() && is_released);
+        conflicts.push(conflict);
     }
     Ok(ListDirectoryConflictsResponse { conflicts, next_page_token: page.next_page_token })
 }

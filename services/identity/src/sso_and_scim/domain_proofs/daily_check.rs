@@ -5,7 +5,6 @@ use kernel::Duration;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
 
-use super::dns;
 use crate::{
     Identity,
     entity::domain_proof::{Column, Entity, Model},
@@ -32,7 +31,8 @@ pub(crate) async fn check_due(identity: &Identity) -> Result<bool, DbErr> {
 }
 
 async fn check(identity: &Identity, proof: &Model) -> Result<(), DbErr> {
-    let is_found = dns::has_record(identity, &proof.record_name(), &proof.record_value()).await;
+    let is_found =
+        identity.directories.dns.has_record(&proof.record_name(), &proof.record_value()).await;
     // A failed name server says nothing about the record. Meanwhile, somebody may have verified the domain again.
     let update = Entity::update_many()
         .col_expr(Column::IsFound, Expr::value(is_found.unwrap_or(proof.is_found)))

@@ -32,7 +32,7 @@ impl Update<'_> {
         }
         accounts.retain(|account| {
             let moves_unused = !account.is_in_use()
-                && email.as_ref().is_some_and(|it| it.as_str() != account.email);
+                && email.as_ref().is_some_and(|email| email.as_str() != account.email);
             (self.is_foreign(account) || moves_unused) && !self.standings.has(account.id)
         });
         Ok(accounts.into_iter().map(|account| account.id).collect())
@@ -56,8 +56,9 @@ impl Update<'_> {
 
     /// Returns true if another tenant has invited an unused account. Another address would end that invitation.
     pub(super) fn is_invited_elsewhere(&self, account: &user::Model) -> bool {
-        let is_own = self.standings.of(account).is_some_and(|standing| standing.is_exclusive);
-        !account.is_in_use() && self.standings.has(account.id) && !is_own
+        !account.is_in_use()
+            && self.standings.has(account.id)
+            && !self.standings.is_exclusive(account)
     }
 
     /// Returns true if a deactivation reaches only the memberships and invitations in the directory's root.
@@ -76,6 +77,8 @@ impl Update<'_> {
         }
         account.provisioned_by = None;
         account.status = Status::Invited;
+        // As for every invited account: an enrolment changes this only if the person chooses no password.
+        account.has_password = true;
         // It holds the user, so it stays like a stand-in. Its person gets no email about an expiry.
         account.invited_at = STAND_IN_INVITED_AT;
         account.expiry_mailed_at = Some(account.created_at);

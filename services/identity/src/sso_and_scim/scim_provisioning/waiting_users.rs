@@ -73,6 +73,11 @@ impl Update<'_> {
             // Okta reactivates a leaver's user for a successor, and may send the new `externalId` only afterwards.
             if was_bound && known.as_ref().is_some_and(|known| own.account.has_left_as(known)) {
                 written.ended = self.suspend_leaver(&mut own.account, known.as_deref()).await?;
+            } else if was_bound && self.directory.root_id.is_some() && !own.account.is_in_use() {
+                // A release would count as a use, and a deactivation would then end other tenants' invitations.
+                self.give_up_unused(&mut own.account).await?;
+                // The user may be a successor now, who must not get the roles that were meant for the first person.
+                self.report_root_leaver(id).await?;
             } else if was_bound {
                 directory_binding::end_address_subject(&mut own.account, directory);
                 directory_binding::release(&mut own.account);

@@ -40,6 +40,7 @@ async fn export(
             domains: state.domains.join(" "),
             display_name: state.display_name,
             root_id: kernel::parse_id(&state.root_id).ok(),
+            is_off: state.is_off,
             ..Model::default()
         })
     });
@@ -65,8 +66,8 @@ pub(super) async fn compare(service: &Organisations) -> Result<Vec<Uuid>, DbErr>
     Ok(stale)
 }
 
-fn content(it: &Model) -> (i32, Option<Uuid>, &str, BTreeSet<&str>) {
-    (it.version, it.root_id, &it.display_name, it.domains.split(' ').collect())
+fn content(it: &Model) -> (i32, Option<Uuid>, bool, &str, BTreeSet<&str>) {
+    (it.version, it.root_id, it.is_off, &it.display_name, it.domains.split(' ').collect())
 }
 
 /// Repairs a copy. Returns false if it does not differ, or an event has changed it meanwhile.

@@ -278,7 +278,7 @@ async fn a_run_waits_for_first_attempts_but_not_for_retries(test_infra: TestInfr
         version: 1,
         domains: vec![domain.to_owned()],
         display_name: "Staff".to_owned(),
-        root_id: String::new(),
+        ..Default::default()
     };
     fixture.tell_originals(["a.example", "b.example", "c.example"].map(state).into());
     let database = &fixture.service.database;

@@ -16,9 +16,7 @@ use crate::{
     Organisations,
     directory_groups::groups::{cleanup, reconciler},
     entity::{
-        directory, invitation,
-        organisation::PLATFORM,
-        person,
+        directory, invitation, person,
         repair::{self, Kind},
     },
     foundation::{
@@ -268,7 +266,7 @@ impl<'a> AccountRead<'a> {
             let has_left = before.email != after.email
                 && !before.is_email_unverified
                 && !domain.is_empty()
-                && directory::has_domain(&change, PLATFORM, domain).await?;
+                && directory::has_domain(&change, domain).await?;
             let was_foreign = has_left || event.map_or(is_corrected, |it| it.was_address_foreign);
             if !self.is_conflict && was_foreign {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;

@@ -8,7 +8,9 @@ use super::{
     store::{self, Target},
 };
 use crate::{
-    Organisations, directory_groups::managers::require_mapping_manager, error::Error,
+    Organisations,
+    directory_groups::managers::{directory_of, require_to_change},
+    error::Error,
     foundation::call::Call,
 };
 
@@ -24,7 +26,7 @@ pub(crate) async fn confirm(
     let id = Fields::only("id", parse_id(&id))?;
 
     let change = service.begin(call).await?;
-    require_mapping_manager(&change, call, id, change.now).await?;
+    require_to_change(&change, call, directory_of(&change, id).await?).await?;
     let before = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, before.row.version) {
         return Err(Error::EtagMismatch);

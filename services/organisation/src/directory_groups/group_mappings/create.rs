@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     Organisations,
-    directory_groups::managers::require_manager,
+    directory_groups::managers::require_to_change,
     entity::directory,
     error::Error,
     foundation::{
@@ -35,7 +35,7 @@ pub(crate) async fn create(
     };
 
     let change = service.begin(call).await?;
-    require_manager(&change, call, directory, change.now).await?;
+    require_to_change(&change, call, directory).await?;
     if !directory::lock(&change, directory).await? {
         return Err(Error::DirectoryNotFound);
     }

@@ -3,7 +3,9 @@ use kernel::{Fields, parse_id};
 
 use super::store;
 use crate::{
-    Organisations, directory_groups::managers::require_mapping_manager, error::Error,
+    Organisations,
+    directory_groups::managers::{directory_of, require_to_change},
+    error::Error,
     foundation::call::Call,
 };
 
@@ -17,7 +19,7 @@ pub(crate) async fn delete(
     let id = Fields::only("id", parse_id(&id))?;
 
     let change = service.begin(call).await?;
-    require_mapping_manager(&change, call, id, change.now).await?;
+    require_to_change(&change, call, directory_of(&change, id).await?).await?;
     let mut found = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, found.row.version) {
         return Err(Error::EtagMismatch);

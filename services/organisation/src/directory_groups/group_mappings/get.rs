@@ -4,8 +4,11 @@ use sea_orm::EntityTrait as _;
 
 use super::view;
 use crate::{
-    Organisations, directory_groups::managers::require_mapping_manager, entity::group_mapping,
-    error::Error, foundation::call::Call,
+    Organisations,
+    directory_groups::managers::{directory_of, require_manager},
+    entity::group_mapping,
+    error::Error,
+    foundation::call::Call,
 };
 
 /// Returns a mapping. Needs a manager.
@@ -17,7 +20,7 @@ pub(crate) async fn get(
     let GetGroupMappingRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
     let database = service.database.read();
-    require_mapping_manager(database, call, id, service.clock.now()).await?;
+    require_manager(database, call, directory_of(database, id).await?, service.clock.now()).await?;
     let found = group_mapping::Entity::find_by_id(id).one(database).await?;
     let mapping = view::one(database, found.ok_or(Error::GroupMappingNotFound)?).await?;
     Ok(GetGroupMappingResponse { group_mapping: Some(mapping) })

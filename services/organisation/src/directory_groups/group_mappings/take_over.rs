@@ -7,7 +7,7 @@ use crate::{
     Organisations,
     directory_groups::{
         groups::provisioned,
-        managers::{require_mapping_manager, rights_to_grant},
+        managers::{directory_of, require_to_change, rights_to_grant},
     },
     domain::permission::Permission,
     entity::{
@@ -38,7 +38,7 @@ pub(crate) async fn take_over(
 
     let change = service.begin(call).await?;
     let connection = change.connection();
-    require_mapping_manager(&change, call, id, change.now).await?;
+    require_to_change(&change, call, directory_of(&change, id).await?).await?;
     let found = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
     if !db::etag_matches(&etag, found.row.version) {
         return Err(Error::EtagMismatch);

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     Organisations,
-    directory_groups::managers::require_manager,
+    directory_groups::managers::require_to_change,
     entity::{
         directory, group,
         group_mapping_change::{self, Column, Entity},
@@ -37,7 +37,7 @@ pub(crate) async fn undo(
     let connection = change.connection();
     let found = group_mapping_change::latest(change.now).filter(Column::Id.eq(id));
     let directory = found.clone().one(connection).await?.map(|it| it.directory_id);
-    require_manager(&change, call, directory.unwrap_or_default(), change.now).await?;
+    require_to_change(&change, call, directory.unwrap_or_default()).await?;
     let directory = directory.ok_or(Error::GroupMappingNotFound)?;
     directory::lock(&change, directory).await?;
     let found = found.one(connection).await?.ok_or(Error::GroupMappingNotFound)?;

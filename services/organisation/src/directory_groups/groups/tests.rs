@@ -51,7 +51,7 @@ impl TestService {
             actor_id: Uuid::max().to_string(),
             fields: Vec::new(),
             display_name: "Staff".to_owned(),
-            root_id: String::new(),
+            ..Default::default()
         };
         let message = self.identity_event("identity.directory.changed.v1", id, &event);
         remote_audit::handle(&self.service, message).await.unwrap();

@@ -236,7 +236,7 @@ mod tests {
                 .collect();
             let is_like_owner = offered.permissions().contains(Permission::SsoManage);
             let needed = if is_like_owner { Permissions::all() } else { offered.permissions() };
-            let all_held = needed.iter().all(|it| rights.allow(it));
+            let all_held = needed.iter().all(|permission| rights.allow(permission));
             let invitable = grantor_kind == GrantorKind::Person || offered.iter().all(|role| role.invitable);
             prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
             let granted = rights.require_to_give(&offered, grantor_kind, None).is_ok();

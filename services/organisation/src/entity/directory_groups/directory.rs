@@ -16,6 +16,8 @@ pub(crate) struct Model {
     pub display_name: String,
     /// The root that manages the directory itself. `None` for one of the platform.
     pub root_id: Option<Uuid>,
+    /// True while staff have switched it off. Nobody can sign in there then.
+    pub is_off: bool,
     pub mass_removal_at: Option<DateTimeUtc>,
     /// The number of people who had lost access in the hour before `mass_removal_at`.
     pub mass_removal_people: i32,
@@ -47,6 +49,7 @@ pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result
             Column::Domains,
             Column::DisplayName,
             Column::RootId,
+            Column::IsOff,
             Column::UncheckedAfter,
         ])
         .action_and_where(Expr::col((Entity, Column::Version)).lt(copy.version))
@@ -58,17 +61,27 @@ pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result
         .map(|rows| rows > 0)
 }
 
-/// Returns true if a directory has this domain, and counts in a root: it is the platform's, or that root's own.
-pub(crate) async fn has_domain(
+/// Returns true if a directory of the platform has this domain.
+pub(crate) async fn has_domain(connection: &db::Connection, domain: &str) -> Result<bool, DbErr> {
+    let found = with_domain(connection, domain).filter(Column::RootId.is_null());
+    Ok(found.count(connection).await? > 0)
+}
+
+/// Returns true if a root's people at this domain can sign in with SSO: at the platform's directory, or its own.
+pub(crate) async fn offers_sso(
     connection: &db::Connection,
     root: Uuid,
     domain: &str,
 ) -> Result<bool, DbErr> {
-    // With a limit, PostgreSQL would read the table and expect an early match.
-    let found = Entity::find()
-        .filter(db::has_word(connection, Column::Domains, domain))
-        .filter(Column::RootId.is_null().or(Column::RootId.eq(root)));
+    let found = with_domain(connection, domain)
+        .filter(Column::RootId.is_null().or(Column::RootId.eq(root)))
+        .filter(Column::IsOff.eq(false));
     Ok(found.count(connection).await? > 0)
+}
+
+/// Count the result. With a limit, PostgreSQL would read the table and expect an early match.
+fn with_domain(connection: &db::Connection, domain: &str) -> Select<Entity> {
+    Entity::find().filter(db::has_word(connection, Column::Domains, domain))
 }
 
 /// Selects the directories that a root manages itself.

@@ -180,7 +180,7 @@ async fn needs_directory(
     // SSO is possible only if a directory serves the domain of the address.
     let domain = account.email.rsplit('@').next().unwrap_or_default();
     let root = organisation::root(connection, accepted.organisation_id).await?;
-    Ok(directory::has_domain(connection, root, domain).await?)
+    Ok(directory::offers_sso(connection, root, domain).await?)
 }
 
 /// Runs [`acceptance::evaluate`] for one invitation. `inviter` holds the inviter's rights.

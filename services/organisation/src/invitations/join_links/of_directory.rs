@@ -17,7 +17,7 @@ use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
 use super::{conditions::Conditions, offer, open_offers::end_invitations, visit};
 use crate::{
     Organisations,
-    directory_groups::managers::{require_manager, rights_to_grant},
+    directory_groups::managers::{require_manager, require_to_change, rights_to_grant},
     domain::rights::Rights,
     entity::{
         ancestor, directory,
@@ -67,7 +67,7 @@ pub(crate) async fn set(
     };
 
     let change = service.begin(call).await?;
-    require_manager(&change, call, directory, change.now).await?;
+    require_to_change(&change, call, directory).await?;
     if !directory::lock(&change, directory).await? {
         return Err(Error::DirectoryNotFound);
     }
@@ -102,7 +102,7 @@ pub(crate) async fn set(
     if !etag.is_empty() && etag != etag_of(stored.as_ref()) {
         return Err(Error::EtagMismatch);
     }
-    // The same offer keeps its link, which remembers who has had their turn.
+    // An unchanged offer keeps its link. A new link would let those join again who have used the old one.
     if stored.as_ref().map(Model::offer) != wanted.as_ref().map(Model::offer) {
         if let Some(link) = stored {
             let end = join_link::Entity::update_many().filter(Column::Id.eq(link.id));
@@ -150,10 +150,12 @@ pub(crate) async fn offer(
         Err(refusal) if refusal.reason().is_some() || matches!(refusal, Error::Invalid(_)) => None,
         outcome => outcome?,
     };
-    let answer = invitation.map(|it| OfferDirectoryJoiningResponse {
-        invitation_id: it.id.to_string(),
-        organisation_id: it.organisation_id.to_string(),
-        link_token: service.link_key.seal(Sealed { id: it.id, generation: it.issue }),
+    let answer = invitation.map(|invitation| OfferDirectoryJoiningResponse {
+        invitation_id: invitation.id.to_string(),
+        organisation_id: invitation.organisation_id.to_string(),
+        link_token: service
+            .link_key
+            .seal(Sealed { id: invitation.id, generation: invitation.issue }),
     });
     Ok(answer.unwrap_or_default())
 }

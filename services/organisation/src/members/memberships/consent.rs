@@ -7,7 +7,7 @@ use super::accounts::Account;
 use crate::{
     domain::{invitation_policy::InvitationPolicy, permission::Permission, rights::Rights},
     entity::{
-        application, membership,
+        application, directory, membership,
         organisation::{self, PLATFORM},
         reach, sign_in_policy,
     },
@@ -94,7 +94,7 @@ impl Addition<'_> {
     ///
     /// The organisation must be able to use the application of the sign-up. The caller must be a service account that
     /// may add members where this application runs. The consent ends after 30 days, when the registration closes, and
-    /// when the person leaves.
+    /// when the person leaves. It does not count if another root manages the account: an invitation's page says that.
     async fn has_signed_up(
         &self,
         connection: &db::Connection,
@@ -112,6 +112,13 @@ impl Addition<'_> {
         else {
             return Ok(false);
         };
+        for id in &account.directories {
+            if let Some(manager) = directory::root_of(connection, *id).await?
+                && manager != organisation::root(connection, self.organisation).await?
+            {
+                return Ok(false);
+            }
+        }
         Ok(self.rights.allow_from(usable.distance, Permission::MembersCreate)
             && usable.application.has_registration_since(at)
             && !facts::has_left(connection, self.subject, usable.application.organisation_id)

@@ -8,20 +8,25 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelud
 use super::{departure::end, parse_own_or_other_key};
 use crate::{
     Organisations,
+    directory_groups::groups::ownerless_root_alert::check_owner,
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
     },
     entity::{
-        access_request, ancestor, invitation,
+        access_request, ancestor, directory, invitation,
         invitation::InviterKind,
         membership::{self, Column},
         onboarding, organisation, reach, removal,
     },
     error::Error,
-    foundation::{call::Call, change::Change, grants::MemberKey},
+    foundation::{
+        call::Call,
+        change::Change,
+        grants::{Member, MemberKey, last_owner::is_last_owner, withdrawal},
+    },
     shared_rules::consequences::{
-        endings,
+        self, Cause, endings,
         settlement::{self, Offered},
         waiting::{self, Place, Scope},
     },
@@ -150,13 +155,15 @@ pub(crate) async fn leave_root(
     request: LeaveRootRequest,
 ) -> Result<LeaveRootResponse, Error> {
     let LeaveRootRequest { root_id, user_id } = request;
+    let root = Fields::only("root_id", parse_id(&root_id))?;
     let user = Fields::only("user_id", parse_id(&user_id))?;
     call.require_scope("clients.read").map_err(Error::ScopeMissing)?;
     let now = service.clock.now();
     let person =
         Call::of_inviter(service.database.read(), user, InviterKind::Person, call.action, now);
-    // Somebody who has never been a member has no copy here.
+    // This service knows only people who have been members, so an unknown person has nothing to leave.
     let Some(person) = person.await? else { return Ok(LeaveRootResponse {}) };
+    suspend_last_owner(service, root, user).await?;
     let request =
         RemoveMembershipRequest { organisation_id: root_id, recursive: true, ..Default::default() };
     let left = Box::pin(remove(service, &person, request)).await?;
@@ -164,6 +171,23 @@ pub(crate) async fn leave_root(
         return Err(Error::EtagMismatch);
     }
     Ok(LeaveRootResponse {})
+}
+
+/// A last owner cannot leave, so a root could lock anybody out by making them that. A suspended owner can leave.
+///
+/// Staff are told that the root has no owner, as after a deactivation by SCIM.
+async fn suspend_last_owner(service: &Organisations, root: Uuid, user: Uuid) -> Result<(), Error> {
+    let mut change = service.begin_as_usher(AuditAction::MembersSuspend).await?;
+    let directory = directory::of_root(root).one(change.connection()).await?;
+    let member = Member::lock(&change, user, root).await?;
+    let Some((directory, member)) = directory.zip(member) else { return Ok(()) };
+    if is_last_owner(&change, &member, change.now).await? {
+        change.act_as(directory.id, AuditAction::MembersSuspend);
+        let difference = withdrawal::suspend(&change, member.row(), change.now).await?;
+        consequences::apply(&change, difference, Cause::Suspension).await?;
+        check_owner(&mut change, directory.id, root).await?;
+    }
+    Ok(change.commit_as_usher().await?)
 }
 
 /// A person's pending invitations, and the number of their pending access requests, in a subtree.

@@ -12,7 +12,7 @@ pub(super) async fn require_directory(
 ) -> Result<(), Error> {
     let domain = email.domain().to_owned();
     if policy.refuses_password_accounts()
-        && !directory::has_domain(connection, policy.root(), &domain).await?
+        && !directory::offers_sso(connection, policy.root(), &domain).await?
     {
         return Err(Error::PasswordAccountsRefused { domain });
     }

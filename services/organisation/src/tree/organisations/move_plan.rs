@@ -221,10 +221,13 @@ async fn refuse(
     if below_itself || moved.parent_id == Some(plan.to()) {
         return Err(Error::MovePointless);
     }
+    // The root's provider would keep the accounts that it has bound, and so reach into another tenant.
+    let has_directory = match plan.root_left() {
+        Some(root) => directory::of_root(root).exists(connection).await?,
+        None => false,
+    };
     // A draft is not known here, and needs the setting to become active.
-    if moved.allows_own_sso
-        || moved.depth == 1 && directory::of_root(moved.id).exists(connection).await?
-    {
+    if has_directory || moved.allows_own_sso {
         return Err(Error::RootHasSso);
     }
     let protected = protection::in_subtree(moved.id);

@@ -5,9 +5,10 @@ use stories::{OWNER, ScimClient, running_clock};
 use testkit::{dns::NameServer, saml};
 
 use super::*;
-use crate::openid::scene::{CALLBACK, request, text};
+use crate::openid::scene::{Application, CALLBACK, request, text};
 
 mod accounts;
+mod changes;
 mod managers;
 
 const DOMAIN: &str = "staff.example";
@@ -136,6 +137,24 @@ impl Customer {
         self.scene.platform.anonymous().try_sign_in(email, PASSWORD).await.status < 300
     }
 
+    async fn wait_for_reset_link(&self, email: &str) -> String {
+        Browser::of(&self.scene).submit("/forgotten-password", &[("email", email)]).await;
+        self.wait_for_link(email, "/new-password/").await
+    }
+
+    async fn wait_for_link(&self, email: &str, path: &str) -> String {
+        let find_link = async || {
+            let mails = self.scene.platform.texts_mailed_to(email).await.join(" ");
+            mails.split_whitespace().find(|word| word.contains(path)).map(str::to_owned)
+        };
+        eventually(path, find_link).await
+    }
+
+    async fn wait_until_unbound(&self, id: &str) {
+        let is_unbound = |user: Value| user["directory_id"].as_str().is_none_or(str::is_empty);
+        eventually("the unlink", async || is_unbound(self.user(id).await).then_some(())).await;
+    }
+
     async fn membership(&self, organisation: &str, user: &str) -> Option<Value> {
         let found = self
             .scene
@@ -164,9 +183,9 @@ async fn an_it_person_connects_saml_and_a_colleague_arrives_in_the_application()
     let page = path.replace("/api/", "/platform/");
 
     let verify = [("action", "verify"), ("domain", DOMAIN)];
-    assert_says(&browser.submit(&page, &verify).await, 422, "is not proved yet");
+    assert_says(&browser.submit(&page, &verify).await, 422, "needs a proof of");
     it.patch(&path, &json!({"saml_metadata": saml::metadata(&[saml::FIRST])})).await.expect(200);
-    assert_says(&browser.submit(&page, &[("action", "trial")]).await, 422, "is not proved yet");
+    assert_says(&browser.submit(&page, &[("action", "trial")]).await, 422, "needs a proof of");
     customer.publish(it, &path).await;
     assert_says(&browser.submit(&page, &verify).await, 200, "value=\"trial\"");
     let trial = browser.submit(&page, &[("action", "trial")]).await;

@@ -37,7 +37,7 @@ impl Choices {
         }
         let of_roles = ListRolesRequest {
             organisation_id: organisation.clone(),
-            // A root's own directory has the grant ceiling of an owner, whoever manages it.
+            // A root's own directory may grant all that an owner may, so its manager's own roles do not limit the list.
             grantable: directory.root_id.is_empty(),
             ..Default::default()
         };

@@ -26,7 +26,7 @@ pub(super) async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
         return Ok(None);
     }
     if !may_reset(identity.database.read(), &link, &user).await?
-        || sso::required::fetch(identity, &user).await?
+        || sso::required::prevents_reset(identity, &user).await?
     {
         return Ok(Some(to_own_address(link, user, WORK_ADDRESS, Vec::new())));
     }

@@ -1,12 +1,13 @@
 //! A root's own directory binds an account in use only once its holder has seen who will manage it.
 //!
 //! Under *Require SSO*, refusing would lock them out of their other organisations. So they can leave that root instead,
-//! also after their own password: the root's provider may not know them.
+//! also after their own password or a reset link: the root's provider may not know them.
 
 use api::{
     identity::v1::FactorChallenge,
     organisation::v1::{LeaveRootRequest, membership_service_client::MembershipServiceClient},
 };
+use db::DbErr;
 use kernel::Uuid;
 use tonic::Code;
 
@@ -14,7 +15,7 @@ use crate::{
     Identity,
     authentication::sign_in::Challenge,
     domain::required_factors::{Goal, Step},
-    entity::directory,
+    entity::{directory, user},
     error::Error,
     foundation::{links::single_use, standings},
 };
@@ -29,8 +30,11 @@ pub(crate) async fn describe(
     let answer =
         standings::ask(identity, root_of(identity, challenge).await?, &[user], true).await?;
     view.managing_root_name = answer.root_name;
-    view.other_organisation_names =
-        answer.standings.into_values().flat_map(|it| it.other_organisation_names).collect();
+    view.other_organisation_names = answer
+        .standings
+        .into_values()
+        .flat_map(|standing| standing.other_organisation_names)
+        .collect();
     view.proves_holder = challenge.progress.federated_login.is_some();
     view.may_leave_root = challenge.progress.policy.requires_sso;
     Ok(())
@@ -64,10 +68,24 @@ pub(crate) async fn may_leave_instead(
     challenge: &Challenge,
 ) -> Result<bool, Error> {
     let Challenge { user, progress, .. } = challenge;
-    let is_own_way =
-        progress.goal == Goal::SignIn && progress.enrolment_link.is_none() && user.has_own_way_in();
+    let is_own_way = match progress.goal {
+        Goal::SignIn => user.has_own_way_in(),
+        // The link resets a password.
+        Goal::UseLink => user.status == user::Status::Active && !user.needs_directory(),
+        _ => false,
+    };
+    Ok(is_own_way
+        && progress.enrolment_link.is_none()
+        && is_free_to_leave(connection, user).await?)
+}
+
+/// Returns true if the address has a root's own directory, which has not bound the account.
+pub(crate) async fn is_free_to_leave(
+    connection: &db::Connection,
+    user: &user::Model,
+) -> Result<bool, DbErr> {
     let found = directory::owner_of_domain(connection, user.domain()).await?;
-    Ok(is_own_way && found.is_some_and(|(id, root)| root.is_some() && !user.is_bound_to(id)))
+    Ok(found.is_some_and(|(id, root)| root.is_some() && !user.is_bound_to(id)))
 }
 
 async fn root_of(identity: &Identity, challenge: &Challenge) -> Result<Uuid, Error> {

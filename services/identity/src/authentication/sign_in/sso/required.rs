@@ -7,6 +7,7 @@ use db::{Connection, DbErr};
 use kernel::Uuid;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _};
 
+use super::consent;
 use crate::{
     Identity,
     authentication::sign_in::Policy,
@@ -27,6 +28,12 @@ pub(crate) async fn applies(
 pub(crate) async fn fetch(identity: &Identity, user: &user::Model) -> Result<bool, Error> {
     Ok(is_in_reach(identity.database.read(), user).await?
         && Policy::fetch(identity, user.id, None).await?.requires_sso)
+}
+
+/// Returns true if a user gets no password reset link. One who can leave a root instead needs it to get that far.
+pub(crate) async fn prevents_reset(identity: &Identity, user: &user::Model) -> Result<bool, Error> {
+    Ok(fetch(identity, user).await?
+        && !consent::is_free_to_leave(identity.database.read(), user).await?)
 }
 
 async fn is_in_reach(connection: &Connection, user: &user::Model) -> Result<bool, DbErr> {

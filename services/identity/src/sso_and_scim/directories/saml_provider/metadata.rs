@@ -72,7 +72,7 @@ impl Metadata {
 
     /// Requires what a root needs to change the metadata of its active directory. No transaction may be open.
     ///
-    /// Whoever controls the metadata is the provider. So its URL is permanent, and a new certificate needs a new proof.
+    /// Other metadata would let another provider sign people in. So its URL is permanent, and a new certificate needs a proof.
     pub(crate) async fn require_proof(
         &self,
         identity: &Identity,
@@ -85,7 +85,7 @@ impl Metadata {
         }
         let known = Vec::from_iter(row.saml_certificates.split(' '));
         let mut certificates = self.provider.certificates.iter();
-        if !self.url.is_empty() || certificates.all(|it| known.contains(&it.base64.as_str())) {
+        if !self.url.is_empty() || certificates.all(|new| known.contains(&new.base64.as_str())) {
             return Ok(());
         }
         domain_proofs::require_approval(identity, row, &join_certificates(&self.provider)).await

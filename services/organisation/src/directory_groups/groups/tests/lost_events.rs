@@ -42,7 +42,7 @@ async fn teachers(test_infra: TestInfra) -> (Trust, [Account; 2]) {
         version: 1,
         domains: vec!["example.com".to_owned()],
         display_name: "Staff".to_owned(),
-        root_id: String::new(),
+        ..Default::default()
     }]);
     let people = [trust.person("ada").await, trust.person("bob").await];
     trust.map("Teachers", &["user"]).await;
@@ -104,11 +104,7 @@ async fn a_full_sync_finds_joiners_leavers_and_released_people(test_infra: TestI
     assert_eq!(fixture.history("directories.delete", &trust.directory.to_string()).await, 1);
     fixture.report_directory(trust.directory, 3, &["late.example"]).await;
     for domain in ["example.com", "late.example"] {
-        assert!(
-            !directory::has_domain(fixture.service.database.read(), kernel::Uuid::nil(), domain)
-                .await
-                .unwrap()
-        );
+        assert!(!directory::has_domain(fixture.service.database.read(), domain).await.unwrap());
     }
 }
 
@@ -144,7 +140,7 @@ async fn a_directory_follows_a_restored_identity_service(test_infra: TestInfra) 
     fixture.report_directory(trust.directory, 1, &["example.com"]).await;
     assert_eq!(db::full_sync::read(database).await.unwrap().due_at, Some(kernel::Time::UNIX_EPOCH));
     assert_eq!(fixture.sync_copies().await, (1, 0));
-    assert!(directory::has_domain(database, kernel::Uuid::nil(), "example.com").await.unwrap());
+    assert!(directory::has_domain(database, "example.com").await.unwrap());
 }
 
 async fn a_late_deactivation_revokes_only_earlier_invitations(test_infra: TestInfra) {

@@ -257,8 +257,8 @@ impl Demands {
 
     /// The part of [`Self::policy`] that comes from one root.
     pub(crate) fn policy_in(&self, root: Uuid) -> SignInPolicy {
-        let own = self.0.values().filter(|it| it.root == root);
-        own.map(|it| it.everywhere).fold(SignInPolicy::default(), SignInPolicy::strictest)
+        let own = self.0.values().filter(|demand| demand.root == root);
+        own.map(|demand| demand.everywhere).fold(SignInPolicy::default(), SignInPolicy::strictest)
     }
 
     /// The policy of one of the person's organisations. It applies where they act for that organisation.

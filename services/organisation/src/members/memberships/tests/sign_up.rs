@@ -8,6 +8,7 @@ use testkit::TestInfra;
 use super::{create, remove};
 use crate::{
     applications::tests::new,
+    entity::directory,
     testing::{Account, TestService, reason},
 };
 
@@ -17,6 +18,7 @@ testkit::on_both_databases!(
     the_consent_ends_for_good_when_the_registration_closes,
     #[long_on_postgres]
     the_consent_ends_after_30_days,
+    the_consent_does_not_count_if_another_root_manages_the_account,
 );
 
 /// An application at which everybody can register, and its service account.
@@ -111,4 +113,19 @@ async fn the_consent_ends_after_30_days(test_infra: TestInfra) {
     assert_eq!(scene.add(&ada).await, "OK");
     scene.fixture.pass(Duration::days(1));
     assert_eq!(scene.add(&bob).await, "INVITATION_REQUIRED");
+}
+
+async fn the_consent_does_not_count_if_another_root_manages_the_account(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let (_, other) = scene.fixture.root("Customer").await;
+    for (root, email, outcome) in
+        [(&other, "ada@example.com", "INVITATION_REQUIRED"), (&scene.root, "bob@example.com", "OK")]
+    {
+        let id = scene.fixture.service.clock.new_id();
+        let own = directory::Model { id, root_id: root.parse().ok(), ..Default::default() };
+        directory::remember(scene.fixture.service.database.write(), own).await.unwrap();
+        let who = scene.sign_up(email);
+        scene.fixture.change_account(&who, |user| user.directory_id = id.to_string());
+        assert_eq!(scene.add(&who).await, outcome);
+    }
 }

@@ -80,8 +80,8 @@ async fn people_who_also_belong_elsewhere_agree_or_leave() {
     let grace = customer.person(GRACE, &[elsewhere, &scene.school]).await;
     let both = customer.person(BOTH, &[elsewhere, &scene.school]).await;
     customer.person(OUTSIDER, &[elsewhere]).await;
-    scene.platform.member(&scene.owner, PLATFORM, STAFF, "auditor").await;
-    let (_, scim) = customer.connect().await;
+    let staff = scene.platform.member(&scene.owner, PLATFORM, STAFF, "auditor").await;
+    let (path, scim) = customer.connect().await;
 
     let (mut browser, page) = customer.by_sso(GRACE, "/account").await;
     assert_says(&page, 200, PROOF);
@@ -95,11 +95,15 @@ async fn people_who_also_belong_elsewhere_agree_or_leave() {
     scim.set_active(&scim.create_user(GRACE, "Grace Hopper").await, false).await;
     assert_eq!(customer.user(&grace).await["status"], "suspended");
 
-    // Not even its holder binds an account of the platform's staff.
-    let (mut browser, _) = customer.by_sso(STAFF, "/account").await;
+    // Staff look like any outsider, but not even their own proof binds the account.
+    let (mut browser, page) = customer.by_sso(STAFF, "/account").await;
+    assert_says(&page, 200, PROOF);
     browser.prove_with_password().await;
-    browser.submit("/second-factor", &CONSENT).await;
+    assert_says(&browser.submit("/second-factor", &CONSENT).await, 409, "a role at the platform");
     assert!(!browser.is_signed_in().await && customer.has_password(STAFF).await);
+    let staff = text(&staff.get("/api/me").await.expect(200)["id"]);
+    stories::vouch_for(&scene.platform, path.rsplit('/').next().expect("an id"), &staff).await;
+    assert!(!customer.by_sso(STAFF, "/account").await.0.is_signed_in().await);
 
     let policy = json!({"sign_in_policy": {"password_accounts": "refused"}});
     head.patch(&format!("/api/organisations/{}", scene.school), &policy).await.expect(200);
@@ -123,4 +127,94 @@ async fn people_who_also_belong_elsewhere_agree_or_leave() {
     assert!(
         customer.membership(elsewhere, &both).await.is_some() && customer.has_password(BOTH).await
     );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_outsider_keeps_their_ways_and_only_the_roots_applications_register() {
+    let customer = Customer::set().await;
+    let Customer { scene, elsewhere, .. } = &customer;
+    let outsider = scene.platform.member(&scene.owner, elsewhere, OUTSIDER, "user").await;
+    customer.connect().await;
+    customer.wait_for_reset_link(OUTSIDER).await;
+    let moved = json!({"email": "me@home.example", "password": PASSWORD});
+    outsider.post("/api/me/email", &moved).await.expect(204);
+    // Only its own root can send people to the directory.
+    let policy = json!({"sign_in_policy": {"password_accounts": "refused"}});
+    scene.owner.patch(&format!("/api/organisations/{elsewhere}"), &policy).await.expect(200);
+    assert!(customer.has_password(OUTSIDER).await);
+
+    for (root, email, registers) in [(elsewhere, BOTH, false), (&scene.trust, GRACE, true)] {
+        let wanted = json!({"display_name": "Wiki", "redirect_urls": [CALLBACK], "open": true, "registration": "directory"});
+        let applications = format!("/api/organisations/{root}/applications");
+        let created = scene.owner.post(&applications, &wanted).await.expect(201);
+        let wiki = Application { id: text(&created["application"]["id"]), secret: String::new() };
+        let next = request(&wiki, "scope=openid").replace(':', "%3A");
+        let (mut browser, page) = customer.by_sso(email, &next).await;
+        assert_eq!(browser.is_signed_in().await, registers, "{page:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_who_has_forgotten_the_password_can_still_leave() {
+    let customer = Customer::set().await;
+    let Customer { scene, head, elsewhere, .. } = &customer;
+    let both = customer.person(BOTH, &[elsewhere, &scene.school]).await;
+    customer.connect().await;
+    let policy = json!({"sign_in_policy": {"password_accounts": "refused"}});
+    head.patch(&format!("/api/organisations/{}", scene.school), &policy).await.expect(200);
+
+    let link = customer.wait_for_reset_link(BOTH).await;
+    let password = "another long password for elsewhere";
+    let form = [("password", password), ("password_again", password)];
+    let mut browser = Browser::of(scene);
+    assert_says(&browser.submit(&link, &form).await, 200, "leave-root");
+    browser.submit("/second-factor", &CONSENT).await;
+    assert_says(&browser.submit(&link, &form).await, 200, "leave-root");
+    assert!(!browser.is_signed_in().await);
+    browser.submit("/second-factor", &[("answer", "leave-root")]).await;
+    browser.submit(&link, &form).await;
+    assert!(browser.is_signed_in().await);
+    assert_eq!(customer.membership(&scene.school, &both).await, None);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_root_gets_no_domain_at_which_the_platform_still_provisions() {
+    let customer = Customer::set().await;
+    let Customer { scene, it, issuer, elsewhere, .. } = &customer;
+    let grace = customer.person(GRACE, &[elsewhere]).await;
+    let earlier = stories::Provisioning::at(&scene.platform).await;
+    earlier.scim.create_user(GRACE, "Grace Hopper").await;
+    earlier.vouch_for(&grace).await;
+    let moved = json!({"domains": ["earlier.example"]});
+    scene.owner.patch(&format!("/api/directories/{}", earlier.directory), &moved).await.expect(200);
+    assert!(earlier.provisions(&grace).await);
+
+    let path = customer.draft(it, &scene.trust).await;
+    let confirm = format!("{path}/domains/{DOMAIN}/verify?confirm=true");
+    scene.owner.post(&confirm, &json!({})).await.expect(200);
+    issuer.answer_with(vouched("trial", "trial@staff.example"), Signature::Genuine);
+    let page = path.replace("/api/", "/platform/");
+    customer.browser_of(IT).await.submit(&page, &[("action", "trial")]).await;
+    let activate = format!("{path}/activate");
+    assert_eq!(it.post(&activate, &json!({})).await.reason(), "DIRECTORY_DOMAIN_TAKEN");
+    scene.owner.delete(&format!("/api/users/{grace}/directory")).await.expect(204);
+    it.post(&activate, &json!({})).await.expect(200);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_import_gives_a_bound_account_no_role_at_the_platform() {
+    let customer = Customer::set().await;
+    customer.connect().await;
+    customer.scene.owner.invite(&customer.scene.trust, GRACE, "user").await;
+    assert!(customer.by_sso(GRACE, "/account").await.0.is_signed_in().await);
+
+    let folder = customer.scene.platform.folder();
+    let memberships = json!([{"organisation": "@platform", "roles": ["auditor"]}]);
+    let line = json!({"type": "person", "subject": "g", "email": GRACE, "email_verified": true, "memberships": memberships});
+    std::fs::write(folder.join("in.jsonl"), line.to_string()).expect("a file");
+    let arguments = ["users", "import", "in.jsonl", "--source", "old", "--data-dir", "."];
+    let mut import = stories::Process::start(&folder, "users", &arguments, &[]);
+    assert!(!import.exit().await.success());
+    let said = import.stdout() + &import.stderr();
+    assert!(said.contains("gets no role at the platform"), "{said}");
 }

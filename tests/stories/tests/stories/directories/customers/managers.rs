@@ -37,9 +37,17 @@ async fn only_its_root_and_the_owners_of_the_platform_manage_a_directory() {
         "GRANT_CEILING_EXCEEDED"
     );
 
-    it.patch(&path, &json!({"ldap_url": "ldaps://10.0.0.1", "ldap_base": "dc=a"}))
-        .await
-        .expect(400);
+    let ldap = it.patch(&path, &json!({"ldap_url": "ldaps://10.0.0.1"})).await.expect(400);
+    assert!(ldap.to_string().contains("only the platform can change it"), "{ldap}");
+    let wanted = |domain: &str, issuer: &str| json!({"root_id": trust, "display_name": "Next", "domains": [domain], "issuer": issuer, "client_id": "a", "client_secret": "b"});
+    for (draft, why) in [
+        (wanted("co.uk", "https://login.example"), "public suffix"),
+        (wanted("duckdns.org", "https://login.example"), "public suffix"),
+        (wanted("next.example", "https://10.0.0.1"), "public internet"),
+    ] {
+        let refused = it.post("/api/directory-drafts", &draft).await.expect(400);
+        assert!(refused.to_string().contains(why), "{refused}");
+    }
     let mappings = format!("{path}/group-mappings");
     let mapping =
         |place: &str| json!({"group_name": "Heads", "organisation_id": place, "roles": ["admin"]});
@@ -118,22 +126,8 @@ async fn another_provider_releases_nothing_and_a_deletion_releases_the_domain() 
     assert!(customer.by_sso(GRACE, "/account").await.0.is_signed_in().await);
 
     it.delete(&new).await.expect(204);
-    let grace = text(&row["account"]["id"]);
-    eventually("the unlink", async || {
-        (customer.user(&grace).await["directory_id"].as_str().unwrap_or_default().is_empty())
-            .then_some(())
-    })
-    .await;
-    Browser::of(scene).submit("/forgotten-password", &[("email", GRACE)]).await;
-    eventually("the reset", async || {
-        scene
-            .platform
-            .texts_mailed_to(GRACE)
-            .await
-            .into_iter()
-            .find(|it| it.contains("/new-password/"))
-    })
-    .await;
+    customer.wait_until_unbound(&text(&row["account"]["id"])).await;
+    customer.wait_for_reset_link(GRACE).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
