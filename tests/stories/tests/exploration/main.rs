@@ -5,6 +5,7 @@
 
 mod accounts;
 mod challenges;
+mod customer;
 mod identifiers;
 mod imports;
 mod invitations;
