@@ -59,6 +59,7 @@ const TOOLS: &[Tool] = &[
     Tool::new("HAProxy", Scope::Long, &[Program::new("haproxy").debian("haproxy")]),
     Tool::new("nginx", Scope::Long, &[Program::new("nginx").conda("nginx=1").debian("nginx")]),
     Tool::new("PgBouncer", Scope::Long, &[Program::new("pgbouncer").debian("pgbouncer")]),
+    Tool::new("dnsmasq", Scope::Long, &[Program::new("dnsmasq").debian("dnsmasq-base")]),
     Tool::new("slapd", Scope::Long, &[SLAPD]),
     Tool::new("Prometheus", Scope::Long, &[PROMETHEUS]),
     Tool::new("faketime", Scope::Long, &[Program::new("faketime").debian("faketime")]),

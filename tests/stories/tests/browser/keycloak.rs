@@ -23,6 +23,7 @@ use crate::{
 };
 
 mod broker;
+mod customer;
 mod first_connection;
 mod moving_in;
 mod saml;
