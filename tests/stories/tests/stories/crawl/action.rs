@@ -80,6 +80,7 @@ impl Action {
                 (_, "email" | "emails") => email.clone(),
                 // A join link needs a domain, unless the organisation requires approval.
                 (_, "allowed_domains") if is_join_link => "northfield.example".to_owned(),
+                ("textarea", "domains") => format!("crawl{number}.example"),
                 ("text", "organisation") if field.is_required => "Hillside School".to_owned(),
                 // A person needs one of their names, so none of these fields is marked as required.
                 (_, "given_name") => format!("crawl{number}"),

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 31] = [
+const OPAQUE: [&str; 33] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -48,6 +48,8 @@ const OPAQUE: [&str; 31] = [
     "organisation.audit_records.target_id",
     "organisation.facts.kind",
     "organisation.facts.subject_id",
+    "organisation.former_mailboxes.hash",
+    "organisation.former_mailboxes.subject_id",
     "organisation.group_members.user_id",
     "organisation.invitation_import_rows.message",
     "organisation.join_links.creator_id",
@@ -89,7 +91,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     })
     .await;
 
-    provisioned.add_rival().await;
+    let rival = provisioned.add_rival().await;
     let former = Box::pin(site.former_member(&provisioned.staff)).await;
     provisioned.staff.scim.set_active(&provisioned.id, false).await;
     let disputed = Box::pin(site.disputed_person()).await;
@@ -108,6 +110,8 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     site.scene.platform.wait_for_deliveries().await;
     enrolled.post("/api/me/erase", &json!({ "password": PASSWORD })).await.expect(204);
     site.erase(&provisioned.id).await;
+    // The first user has left, so the rival counts as their successor, and stays until their own erasure.
+    site.erase(&rival).await;
     site.erase(&former).await;
     site.erase(&disputed).await;
     site.erase(&creator).await;

@@ -50,13 +50,13 @@ pub struct Provisioned {
 }
 
 impl Provisioned {
-    /// Sends a second user with the same address. It waits with a conflict, and may be another person.
-    pub async fn add_rival(&self) {
+    /// Sends a second user with the same address. It waits with a conflict, and may be another person. Returns its `id`.
+    pub async fn add_rival(&self) -> String {
         let user = json!({
             "userName": "plantedduplicate@staff.example", "externalId": "PlantedClaimant",
             "displayName": "PlantedRival", "emails": [{ "value": PROVISIONED, "primary": true }],
         });
-        self.staff.scim.create("/Users", &user).await;
+        self.staff.scim.create("/Users", &user).await
     }
 }
 
