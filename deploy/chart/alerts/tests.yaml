@@ -41,6 +41,7 @@ healthy:
   - { series: 'usher_directories{state="down"}', values: 0xN }
   - { series: usher_directory_mass_removals, values: 0xN }
   - { series: usher_directory_secrets_expiring, values: 0xN }
+  - { series: 'usher_dns_lookups_total{outcome="answered"}', values: 0+1xN }
   - { series: usher_group_changes_oldest_seconds, values: 0xN }
   - { series: usher_language_problems, values: 0xN }
   - { series: usher_mail_blocked_seconds, values: 0xN }
