@@ -214,6 +214,7 @@ mod signals {
 
     faults! {
         a_dead_sso_provider_is_reported: ProviderDown,
+        a_silent_name_server_only_warns: NameServerSilent,
         without_keycloak_its_service_is_not_ready: KeycloakDown,
         dead_endpoints_of_one_tenant_only_warn: OneTenantDown,
         dead_endpoints_of_all_tenants_page: AllTenantsDown,

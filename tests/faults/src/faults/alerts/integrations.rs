@@ -1,4 +1,4 @@
-//! The faults of SSO, LDAP, SCIM, Keycloak, webhooks, SMS, MFA and language files, each on its own `usher up`.
+//! The faults of SSO, LDAP, DNS, SCIM, Keycloak, webhooks, SMS, MFA and language files, each on its own `usher up`.
 
 use kernel::Clock;
 use serde_json::{Value, json};
@@ -17,6 +17,7 @@ pub(super) const GRACE: &str = "grace@staff.example";
 pub enum IntegrationFault {
     ProviderDown,
     LdapDown,
+    NameServerSilent,
     KeycloakDown,
     OneTenantDown,
     AllTenantsDown,
@@ -30,9 +31,10 @@ pub enum IntegrationFault {
 
 impl IntegrationFault {
     /// All faults.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::ProviderDown,
         Self::LdapDown,
+        Self::NameServerSilent,
         Self::KeycloakDown,
         Self::OneTenantDown,
         Self::AllTenantsDown,
@@ -51,6 +53,7 @@ impl IntegrationFault {
         match self {
             Self::ProviderDown => cause("SSO provider down", "SSO sign-ins", "> 0", &["DirectoryDown", "DirectorySecretExpires"]),
             Self::LdapDown => cause("LDAP down", "Directories down", "> 0", &["DirectoryDown"]),
+            Self::NameServerSilent => cause("name server silent", "Failed DNS lookups", "> 0", &["DnsFails"]),
             Self::KeycloakDown => cause("Keycloak down", "Keycloak", "== 0", &["KeycloakDown"]),
             Self::OneTenantDown => cause("one tenant down", "Failing webhook endpoints", "> 0", &["WebhooksWait"]),
             Self::AllTenantsDown => cause("all tenants down", "Tenants without webhooks", "> 2", &["WebhooksFail", "WebhooksWait"]),
@@ -74,6 +77,7 @@ pub async fn break_integration(fault: IntegrationFault) -> AlertOutcome {
     let outcome = match fault {
         IntegrationFault::ProviderDown => stop_provider(cause).await,
         IntegrationFault::LdapDown => stop_ldap(cause).await,
+        IntegrationFault::NameServerSilent => silence_name_server(cause).await,
         IntegrationFault::KeycloakDown => stop_keycloak(cause).await,
         IntegrationFault::OneTenantDown => stop_endpoints(cause, 1, "degraded").await,
         IntegrationFault::AllTenantsDown => stop_endpoints(cause, 3, "failing").await,
@@ -112,6 +116,28 @@ async fn stop_ldap(cause: Cause) -> AlertOutcome {
     let outcome = watch.finish(&platform).await;
     expect_status(&platform, "ldap failing 1 of 1 servers down").await;
     expect_doctor(&platform, &[], "✗ directory search").await;
+    outcome
+}
+
+async fn silence_name_server(cause: Cause) -> AlertOutcome {
+    let silent = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
+    let address = silent.local_addr().expect("an address").to_string();
+    let settings = [("USHER_DNS_SERVER", address.as_str())];
+    let platform = Platform::up(&settings).await;
+    let owner = platform.owner().await;
+    let root = owner.create_organisation("Trust", None).await;
+    let allow = json!({"allows_own_sso": true});
+    owner.patch(&format!("/api/organisations/{root}"), &allow).await.expect(200);
+    let draft = json!({"root_id": root, "display_name": "Staff", "domains": ["staff.example"]});
+    let draft = owner.post("/api/directory-drafts", &draft).await.expect(201);
+    let id = draft["id"].as_str().expect("an id");
+    let verify = format!("/api/directories/{id}/domains/staff.example/verify");
+    let watch = Watch::start(cause, &platform).await;
+    for _ in 0..4 {
+        assert_eq!(owner.post(&verify, &json!({})).await.reason(), "DOMAIN_NOT_PROVED");
+    }
+    let outcome = watch.finish(&platform).await;
+    expect_doctor(&platform, &settings, "the name server does not answer").await;
     outcome
 }
 
