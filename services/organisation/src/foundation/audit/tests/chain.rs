@@ -1,5 +1,5 @@
 use api::organisation::v1::AuditFilter;
-use kernel::Uuid;
+use kernel::{Duration, Uuid};
 use sea_orm::{
     ActiveEnum as _, IntoActiveModel as _, Iterable as _, entity::prelude::*, sea_query::Expr,
 };
@@ -29,8 +29,10 @@ async fn append(service: &Organisations, row: Model) {
 }
 
 async fn concurrent_writers_and_sealers_make_one_chain(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
+    let mut fixture = TestService::set(test_infra).await;
     let owner = fixture.platform_owner().await;
+    // The timer could seal the waiting record first. A sealer below would then find nothing, and not meet the other.
+    fixture.halt().await;
     for round in 0..fixture.test_infra.rounds() {
         // At least one record already waits for its place.
         append(&fixture.service, record(&fixture, None)).await;
@@ -48,6 +50,8 @@ async fn concurrent_writers_and_sealers_make_one_chain(test_infra: TestInfra) {
         });
         fixture.meet(round, "audit_chain", writing_and_sealing).await;
     }
+    fixture.restart_after(Duration::zero()).await;
+    let owner = fixture.renew(&owner);
     let head = verified(&fixture, &owner).await.unwrap();
     let rows = Entity::find().count(fixture.service.database.read()).await.unwrap();
     assert!(rows >= 3 * fixture.test_infra.rounds() as u64);
