@@ -15,7 +15,7 @@ const TOO_LONG: [&str; 11] = [
     "a_review_of_100_000",
     "crawl::offers::",
     "every_other_page_is_free",
-    "three_steps_mix_nobody_up::",
+    "three_steps_",
     "health_follows_real_calls",
     "killing_rabbitmq",
     "no_query_reads_a_row",
