@@ -155,6 +155,9 @@ impl identity::v1::User {
 /// The field in a `UserChanged` with which a root's own directory reports a leaver whose account it has not bound.
 pub const ROOT_LEAVER: &str = "root_leaver";
 
+/// Takes the place of [`ROOT_LEAVER`] if nobody has used the account yet.
+pub const UNUSED_ROOT_LEAVER: &str = "unused_root_leaver";
+
 /// Size of the form that a SAML provider sends to the reply URL.
 pub const MAX_SAML_FORM_BYTES: usize = 1_000_000;
 

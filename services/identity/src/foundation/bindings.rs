@@ -217,6 +217,7 @@ pub(crate) async fn unbind(
     directory: Uuid,
 ) -> Result<(), DbErr> {
     vouches::withdraw(tx, account.id).await?;
+    keep_leaver_out(identity, tx, account).await?;
     let mut account = account.clone();
     if account.directory_id == Some(directory) {
         let is_account = Column::Id.eq(account.id);
@@ -230,6 +231,37 @@ pub(crate) async fn unbind(
         save(identity, tx, &mut account, &["provisioned_by_id"], by).await?;
     }
     Ok(())
+}
+
+/// Prepares the release of an account that a root's own directory has deactivated. Staff may then resume it for its
+/// other tenants, which must not bring the leaver back into that root.
+pub(crate) async fn keep_leaver_out(
+    identity: &Identity,
+    tx: &Transaction,
+    account: &user::Model,
+) -> Result<(), DbErr> {
+    let by = account.provisioned_by.or(account.directory_id).filter(|_| account.is_leaver());
+    let Some(id) = by else { return Ok(()) };
+    let found = directory::by_id(id).one(&**tx).await?;
+    if found.is_some_and(|row| row.root_id.is_some()) {
+        report_root_leaver(identity, tx, account, id).await?;
+    }
+    Ok(())
+}
+
+/// Has a leaver's memberships and invitations stopped in the root of a directory, and withdraws the account's vouches.
+///
+/// Event: `identity.user.changed.v1`.
+pub(crate) async fn report_root_leaver(
+    identity: &Identity,
+    tx: &Transaction,
+    account: &user::Model,
+    directory: Uuid,
+) -> Result<(), DbErr> {
+    vouches::withdraw(tx, account.id).await?;
+    let field = if account.is_in_use() { api::ROOT_LEAVER } else { api::UNUSED_ROOT_LEAVER };
+    let by = Some(Actor::Directory(directory));
+    publish_as(identity, tx, UserChange::Updated, account.id, vec![field.to_owned()], by).await
 }
 
 /// Stores a locked account, and publishes the change of these fields. Event: `identity.user.changed.v1`.

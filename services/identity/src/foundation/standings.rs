@@ -70,10 +70,13 @@ impl Standings {
         self.of(account).is_some_and(|standing| standing.is_exclusive)
     }
 
-    /// Returns true if the root may decide about an account: it is a member or bound there, and uses nothing else.
+    /// Returns true if the root may decide about an account. It uses nothing outside the root, and is a member there,
+    /// is bound, or is unused and has no name that another tenant has typed.
     pub(crate) fn is_own(&self, directory: Uuid, account: &user::Model) -> bool {
+        let is_given_up = !account.is_in_use() && account.display_name == account.directory_name;
         self.of(account).is_some_and(|standing| {
-            standing.is_exclusive && (standing.is_member || account.is_bound_to(directory))
+            standing.is_exclusive
+                && (standing.is_member || account.is_bound_to(directory) || is_given_up)
         })
     }
 

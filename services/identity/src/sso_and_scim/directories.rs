@@ -78,6 +78,8 @@ pub(crate) struct Connections {
     state_key: SealKey,
     /// Derives their nonces and PKCE verifiers.
     nonce_key: SealKey,
+    /// Encrypts the page tokens of a list that leaves out accounts.
+    pub page_key: SealKey,
     sign_ins: metrics::SignInCounter,
     /// The invalid tokens in a row from each directory. A count expires, because another replica may see the fix.
     invalid_tokens: moka::future::Cache<Uuid, u8>,
@@ -103,6 +105,7 @@ impl Connections {
             secret_key: infra.seal_key("directory-secret"),
             state_key: infra.seal_key("directory-state"),
             nonce_key: infra.seal_key("directory-nonce"),
+            page_key: infra.seal_key("directory-page"),
             sign_ins: metrics::SignInCounter::new(),
             failed_searches: moka::future::Cache::new(MAX_DIRECTORIES),
             saml_readings: moka::future::Cache::builder()

@@ -33,9 +33,10 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let (id, record) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
     // The account has not changed.
-    if event.fields == [api::ROOT_LEAVER] {
-        let suspended = root_leaver::suspend(service, &message, record.actor.0, id).await;
-        return suspended.map_err(|error| HandlerError::Retry(error.to_string()));
+    if is_root_leaver(&event) {
+        let is_unused = event.fields == [api::UNUSED_ROOT_LEAVER];
+        let stopped = root_leaver::stop(service, &message, record.actor.0, id, is_unused).await;
+        return stopped.map_err(|error| HandlerError::Retry(error.to_string()));
     }
     let replaced_by = parse_id(&event.replaced_by_id).ok();
     let was_address_foreign = record.action == AuditAction::UsersCorrectEmail
@@ -50,8 +51,12 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
 pub(crate) fn is_urgent(message: &Message) -> bool {
     UserChanged::decode(message.payload.as_slice()).is_ok_and(|event| {
         matches!(event.change(), UserChange::Suspended | UserChange::Resumed | UserChange::Erased)
-            || event.fields == [api::ROOT_LEAVER]
+            || is_root_leaver(&event)
     })
+}
+
+fn is_root_leaver(event: &UserChanged) -> bool {
+    event.fields == [api::ROOT_LEAVER] || event.fields == [api::UNUSED_ROOT_LEAVER]
 }
 
 /// Returns the user, and the record for the audit log.

@@ -35,13 +35,21 @@ pub(crate) fn require_pending(ticket: &ticket::Model, now: Time) -> Result<(), E
 }
 
 /// Locks the active user of a ticket, and uses the ticket up. Of several simultaneous calls, one succeeds.
+///
+/// An earlier address can also dispute an account that a directory has deactivated. A thief may run that directory.
 pub(crate) async fn use_link(
     tx: &Transaction,
     ticket: &ticket::Model,
     now: Time,
 ) -> Result<user::Model, Error> {
     let user = user::lock(tx, ticket.user_id.ok_or(Error::LinkInvalid)?).await?;
-    let user = user.filter(|user| user.status == user::Status::Active);
+    let is_dispute = |user: &user::Model| {
+        ticket.purpose == Purpose::UndoEmail
+            && ticket.address != user.email
+            && user.is_leaver()
+            && user.suspension_causes & user::Cause::Administrator as i32 == 0
+    };
+    let user = user.filter(|user| user.status == user::Status::Active || is_dispute(user));
     let user = user.ok_or(Error::LinkInvalid)?;
     if use_one(tx, ticket.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
 }

@@ -6,8 +6,9 @@ use api::{
         FindAdministratorsRequest, membership_service_client::MembershipServiceClient,
     },
 };
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use db::PageRequest;
-use kernel::{Duration, Fields, Uuid, parse_id};
+use kernel::{Duration, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{Condition, ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 use service::Caller;
 
@@ -21,7 +22,7 @@ use crate::{
         user::{self, Column, Status},
     },
     error::Error,
-    foundation::{directory_managers::find_managed, standings::Standings},
+    foundation::{directory_managers::find_managed, keys::encryption, standings::Standings},
 };
 
 /// Time without a sign-in after which no vouch for an account is suggested. Its address may have passed on.
@@ -36,7 +37,10 @@ pub(crate) async fn list_vouchable(
     let ListVouchableAccountsRequest { directory_id, page_size, page_token, show_bound } = request;
     let mut fields = Fields::default();
     let directory = fields.read("directory_id", parse_id(&directory_id));
-    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let opened =
+        fields.read_optional("page_token", &page_token, |token| open_token(identity, token));
+    let page = opened
+        .and_then(|token| PageRequest::parse(&mut fields, page_size, &token.unwrap_or_default()));
     let (Some(directory), Some(page)) = (directory, page) else {
         return Err(Error::Invalid(fields));
     };
@@ -94,7 +98,24 @@ pub(crate) async fn list_vouchable(
         }
     };
     let accounts = all.into_iter().map(describe).collect();
-    Ok(ListVouchableAccountsResponse { accounts, next_page_token: page.next_page_token })
+    let next_page_token = seal_token(identity, page.next_page_token)?;
+    Ok(ListVouchableAccountsResponse { accounts, next_page_token })
+}
+
+/// Encrypts a page token. It holds the ID of the page's last account, which a root may not be allowed to see.
+fn seal_token(identity: &Identity, token: String) -> Result<String, Error> {
+    if token.is_empty() {
+        return Ok(token);
+    }
+    let sealed = encryption::encrypt(&identity.directories.page_key, Uuid::nil(), token.into())?;
+    Ok(URL_SAFE_NO_PAD.encode(sealed))
+}
+
+fn open_token(identity: &Identity, token: &str) -> Result<String, Malformed> {
+    let sealed = URL_SAFE_NO_PAD.decode(token).unwrap_or_default();
+    let opened = encryption::decrypt(&identity.directories.page_key, Uuid::nil(), &sealed);
+    let opened = opened.and_then(|bytes| String::from_utf8(bytes).ok());
+    opened.ok_or(Malformed("the next_page_token of an earlier answer"))
 }
 
 /// Matches the accounts without a subject at a directory, and those that somebody wants.

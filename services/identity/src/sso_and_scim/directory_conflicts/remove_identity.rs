@@ -9,7 +9,9 @@ use crate::{
     Identity,
     entity::{directory, directory_binding, directory_conflict::vouches, ticket, user},
     error::Error,
-    foundation::{events::publish_names, links::revocation, permissions::require_manager},
+    foundation::{
+        bindings, events::publish_names, links::revocation, permissions::require_manager,
+    },
 };
 
 /// Separates an account from its directory, and ends the sessions that began there.
@@ -35,6 +37,7 @@ pub(crate) async fn remove_identity(
     }
     // A vouch would bind the account again.
     vouches::withdraw(&tx, id).await?;
+    bindings::keep_leaver_out(identity, &tx, &user).await?;
     if let Some(directory) = user.provisioned_by
         && directory::owner_of_domain(&tx, user.domain()).await? != Some((directory, None))
     {

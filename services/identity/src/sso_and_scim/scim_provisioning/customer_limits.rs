@@ -1,6 +1,5 @@
 //! A root's own directory takes no account that others use or have invited, and suspends none that it has not bound.
 
-use api::identity::v1::UserChange;
 use kernel::Uuid;
 use sea_orm::EntityTrait as _;
 
@@ -13,7 +12,10 @@ use crate::{
         scim_user::{self, STAND_IN_INVITED_AT},
         user::{self, Status},
     },
-    foundation::{bindings::Candidate, email_addresses::is_placeholder, events::publish_as},
+    foundation::{
+        bindings::{self, Candidate},
+        email_addresses::is_placeholder,
+    },
 };
 
 impl Update<'_> {
@@ -23,17 +25,14 @@ impl Update<'_> {
             return Ok(Vec::new());
         }
         let mut accounts = Vec::from_iter(own.map(|own| own.account.clone()));
-        let email = scim_user::address_of(self.after, self.domains);
-        if let Some(email) = &email {
-            accounts.extend(user::of_email(email).one(&**self.tx).await?);
+        if let Some(email) = scim_user::address_of(self.after, self.domains) {
+            accounts.extend(user::of_email(&email).one(&**self.tx).await?);
         }
         if let Some(granted) = self.find_granted().await? {
             accounts.extend(user::Entity::find_by_id(granted).one(&**self.tx).await?);
         }
         accounts.retain(|account| {
-            let moves_unused = !account.is_in_use()
-                && email.as_ref().is_some_and(|email| email.as_str() != account.email);
-            (self.is_foreign(account) || moves_unused) && !self.standings.has(account.id)
+            (self.is_foreign(account) || !account.is_in_use()) && !self.standings.has(account.id)
         });
         Ok(accounts.into_iter().map(|account| account.id).collect())
     }
@@ -54,7 +53,8 @@ impl Update<'_> {
         Ok(!is_granted)
     }
 
-    /// Returns true if another tenant has invited an unused account. Another address would end that invitation.
+    /// Returns true if another tenant has invited an unused account. A rename would end that invitation, and a merge
+    /// would move it.
     pub(super) fn is_invited_elsewhere(&self, account: &user::Model) -> bool {
         !account.is_in_use()
             && self.standings.has(account.id)
@@ -62,9 +62,16 @@ impl Update<'_> {
     }
 
     /// Returns true if a deactivation reaches only the memberships and invitations in the directory's root.
+    ///
+    /// A change of provider also links the accounts that nobody has used, to keep their mailboxes out. Such an account
+    /// has neither a subject nor a time of enrolment, and is not the new directory's to suspend.
     pub(super) fn reaches_only_root(&self, account: &user::Model) -> bool {
-        let is_managed = account.is_bound_to(self.directory.id) && account.is_in_use();
-        self.directory.root_id.is_some() && !(is_managed && account.is_at(self.domains))
+        let is_only_linked = account.provisioned_by.is_none()
+            && account.subject().is_none()
+            && account.password_changed_at.is_none();
+        let is_bound = account.is_bound_to(self.directory.id) && !is_only_linked;
+        let is_managed = is_bound && account.is_in_use() && account.is_at(self.domains);
+        self.directory.root_id.is_some() && !is_managed
     }
 
     /// Makes the unused account of an inactive user a mere offer to its address, so that others can invite it.
@@ -85,11 +92,8 @@ impl Update<'_> {
         self.save(account, &["provisioned_by_id"]).await
     }
 
-    /// Has a person's memberships and invitations in the root suspended. Event: `identity.user.changed.v1`.
-    pub(super) async fn report_root_leaver(&self, account: Uuid) -> Result<(), Refusal> {
-        let fields = vec![api::ROOT_LEAVER.to_owned()];
-        let by = Some(self.actor());
-        Ok(publish_as(self.call.identity, self.tx, UserChange::Updated, account, fields, by)
+    pub(super) async fn report_root_leaver(&self, account: &user::Model) -> Result<(), Refusal> {
+        Ok(bindings::report_root_leaver(self.call.identity, self.tx, account, self.directory.id)
             .await?)
     }
 

@@ -43,12 +43,11 @@ impl Update<'_> {
     ) -> Result<(), Refusal> {
         let directory = self.directory.id;
         if self.reaches_only_root(account) {
-            written.detail =
-                "The account is not suspended, but its memberships in the organisation are.";
+            written.detail = "The account is not suspended, but has no access to the organisation.";
             // A provider that repeats itself must not overrule an administrator who has resumed them.
             if self.before.is_none_or(|before| before.active) {
                 self.give_up_unused(account).await?;
-                self.report_root_leaver(account.id).await?;
+                self.report_root_leaver(account).await?;
             }
             return Ok(());
         }
@@ -173,7 +172,7 @@ impl Update<'_> {
                 continue;
             };
             if self.reaches_only_root(&account) && !account.is_active_at(directory) {
-                self.report_root_leaver(account.id).await?;
+                self.report_root_leaver(&account).await?;
                 continue;
             }
             if account.is_platform_owner

@@ -10,7 +10,8 @@
 //! | has a free address, or that of an unused account without an active user | a new account, or that one |
 //! | has the address of any other account | it waits |
 //!
-//! A root's own directory also waits for each account that [is closed](Update::is_closed) to it.
+//! A root's own directory also waits for each account that [is closed](Update::is_closed) to it. Its user leaves no
+//! unused account that another tenant has invited.
 
 use kernel::EmailAddress;
 use sea_orm::EntityTrait as _;
@@ -55,6 +56,9 @@ impl Update<'_> {
             if own.account.is_in_use() || self.is_closed_by_identifier(own)? {
                 let is_bound = self.keeps_binding(own)? || self.is_granted(own).await?;
                 return Ok(if is_bound { stay() } else { Place::Waiting(own.clone()) });
+            }
+            if self.is_invited_elsewhere(&own.account) {
+                return Ok(stay());
             }
         }
         if let Some(bound) = self.find_bound(own).await? {

@@ -77,7 +77,7 @@ impl Update<'_> {
                 // A release would count as a use, and a deactivation would then end other tenants' invitations.
                 self.give_up_unused(&mut own.account).await?;
                 // The user may be a successor now, who must not get the roles that were meant for the first person.
-                self.report_root_leaver(id).await?;
+                self.report_root_leaver(&own.account).await?;
             } else if was_bound {
                 directory_binding::end_address_subject(&mut own.account, directory);
                 directory_binding::release(&mut own.account);

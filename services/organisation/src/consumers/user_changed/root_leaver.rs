@@ -14,15 +14,19 @@ use crate::{
     entity::{access_request, ancestor, directory, invitation, membership},
     error::Error,
     foundation::grants::{Member, withdrawal},
-    shared_rules::consequences::{self, Cause, requests, settlement},
+    shared_rules::consequences::{self, Cause, endings, requests, settlement},
 };
 
 /// Suspends the person's memberships in the root, and ends their invitations and requests there. Later ones stay.
-pub(super) async fn suspend(
+///
+/// The memberships of an unused account end instead. Otherwise they would pass to the next person who enrols at its
+/// address, and show that person to the root.
+pub(super) async fn stop(
     service: &Organisations,
     event: &Message,
     directory: Uuid,
     person: Uuid,
+    is_unused: bool,
 ) -> Result<(), Error> {
     // The event of the directory's activation may still be on its way.
     let root = directory::root_of(service.database.read(), directory).await?;
@@ -57,9 +61,14 @@ pub(super) async fn suspend(
         if holding.is_suspended || holding.role_ids().is_subset(&holding.from_groups) {
             continue;
         }
-        change.act_as(directory, AuditAction::MembersSuspend);
-        let difference = withdrawal::suspend(&change, member.row(), change.now).await?;
-        consequences::apply(&change, difference, Cause::Suspension).await?;
+        if is_unused {
+            change.act_as(directory, AuditAction::MembersRemove);
+            endings::end(&change, member.row(), Cause::Removal(&holding.roles)).await?;
+        } else {
+            change.act_as(directory, AuditAction::MembersSuspend);
+            let difference = withdrawal::suspend(&change, member.row(), change.now).await?;
+            consequences::apply(&change, difference, Cause::Suspension).await?;
+        }
         if holding.roles.contains(BuiltIn::Owner.id()) {
             check_owner(&mut change, directory, found.organisation_id).await?;
         }

@@ -58,7 +58,8 @@ async fn tell(protocol: Protocol) {
     it.check("own-sso").await;
     it.press("Begin the setup").await;
     it.check("own-sso-domain").await;
-    let (name, value) = (field(&it, "record-name-1").await, field(&it, "record-value-1").await);
+    let name = field(&it, "record-name-1").await;
+    let value = field(&it, "record-value-1").await;
     let mut name_server = publish(&dns, &name, "token=another").await;
     it.press("Verify").await;
     it.sees("This step needs a proof of staff.example").await;

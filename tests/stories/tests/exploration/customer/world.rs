@@ -166,7 +166,7 @@ impl World {
             let active = "memberships WHERE state = 'active' AND NOT is_account_suspended";
             forbid(!self.has_outside("subject_id", active).await, "a membership has ended")?;
         }
-        // Whoever reads the mailbox could use an invitation, and so may the provider.
+        // The owner of the domain's mail could accept an invitation, so the provider may open such an account.
         if *is_invited && !is_opened {
             let is_kept = account
                 .is_some_and(|[email, _, status, ..]| email == EMAIL && status != "suspended");

@@ -10,12 +10,20 @@ use crate::openid::scene::{Application, CALLBACK, request, text};
 mod accounts;
 mod changes;
 mod managers;
+mod unused_accounts;
 
 const DOMAIN: &str = "staff.example";
 /// The customer's owner, and its IT person. Neither has an address at its domain.
 const HEAD: &str = "head@trust.example";
 const IT: &str = "it@trust.example";
 const PLATFORM: &str = "00000000-0000-0000-0000-000000000000";
+/// Identifiers of people at the provider.
+const FIRST_ID: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+const SECOND_ID: &str = "16fd2706-8baf-433b-82eb-8c7fada847da";
+
+fn scim_user(email: &str, id: &str) -> Value {
+    json!({"schemas": [ScimClient::USER], "userName": email, "externalId": id})
+}
 
 /// The trust may run its own SSO, and has an IT person. `elsewhere` is another customer.
 struct Customer {
@@ -153,6 +161,16 @@ impl Customer {
     async fn wait_until_unbound(&self, id: &str) {
         let is_unbound = |user: Value| user["directory_id"].as_str().is_none_or(str::is_empty);
         eventually("the unlink", async || is_unbound(self.user(id).await).then_some(())).await;
+    }
+
+    /// Waits until a person is an active member of the other customer, and a suspended one of `organisation`.
+    async fn wait_until_only_elsewhere(&self, organisation: &str, user: &str) {
+        eventually("the person is a leaver of the root alone", async || {
+            let other = self.membership(&self.elsewhere, user).await?;
+            let own = self.membership(organisation, user).await?;
+            (other["status"] == "active" && own["status"] == "suspended").then_some(())
+        })
+        .await;
     }
 
     async fn membership(&self, organisation: &str, user: &str) -> Option<Value> {

@@ -30,7 +30,8 @@ pub(crate) async fn require_to_end(
         return Err(Error::AccountIsStaff);
     }
     let is_holder = login.was_linked || login.needs_proof || login.is_connecting;
-    let (database, now) = (identity.database.read(), identity.clock.now());
+    let database = identity.database.read();
+    let now = identity.clock.now();
     if !is_holder && !standings.honours_vouch(database, login.directory, user, now).await? {
         return Err(Error::ChallengeInvalid);
     }

@@ -1,5 +1,7 @@
 //! A customer's provider gets no account that is in use elsewhere without its holder.
 
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+
 use super::*;
 
 const OUTSIDER: &str = "outsider@staff.example";
@@ -24,6 +26,11 @@ async fn its_manager_tries_everything_and_gets_only_the_accounts_of_its_root() {
     let vouchable = format!("{path}/vouchable-accounts");
     let listed = it.get(&vouchable).await.expect(200)["accounts"].clone();
     assert!(listed[0]["account"]["id"] == own && listed[1].is_null(), "{listed}");
+    let first = it.get(&format!("{vouchable}?page_size=1")).await.expect(200);
+    let second = format!("{vouchable}?page_size=1&page_token={}", text(&first["next_page_token"]));
+    let token = text(&it.get(&second).await.expect(200)["next_page_token"]);
+    let place = URL_SAFE_NO_PAD.decode(token).expect("base64");
+    assert!(kernel::Uuid::from_slice(&place).is_err(), "the token is an account's ID");
     let all = scene.owner.get(&vouchable).await.expect(200)["accounts"].clone();
     let vouch = |row: &Value| json!({"user_id": row["account"]["id"], "etag": row["etag"]});
     let vouches = Vec::from_iter(all.as_array().expect("rows").iter().map(vouch));
@@ -92,8 +99,16 @@ async fn people_who_also_belong_elsewhere_agree_or_leave() {
     assert_says(&browser.submit("/second-factor", &CONSENT).await, 200, "Your account</h1>");
     assert!(!customer.has_password(GRACE).await);
     // Her account is bound and in use now, so a deactivation suspends all of it.
-    scim.set_active(&scim.create_user(GRACE, "Grace Hopper").await, false).await;
+    let user = scim.create_user(GRACE, "Grace Hopper").await;
+    // Her next sign-in binds the SCIM user too.
+    assert!(customer.by_sso(GRACE, "/account").await.0.is_signed_in().await);
+    scim.set_active(&user, false).await;
     assert_eq!(customer.user(&grace).await["status"], "suspended");
+    // Staff give it back for her other work, and she stays a leaver here.
+    scene.owner.delete(&format!("/api/users/{grace}/directory")).await.expect(204);
+    let resumed = json!({"status": "active"});
+    scene.owner.patch(&format!("/api/users/{grace}"), &resumed).await.expect(200);
+    customer.wait_until_only_elsewhere(&scene.school, &grace).await;
 
     // Staff look like any outsider, but not even their own proof binds the account.
     let (mut browser, page) = customer.by_sso(STAFF, "/account").await;

@@ -63,8 +63,8 @@ async fn while_it_is_off_only_staff_change_it_and_invitees_choose_a_password() {
     let created = format!("/api/group-mappings/{}", text(&created["id"]));
 
     scene.owner.patch(&path, &json!({"is_off": true})).await.expect(200);
-    let (joining, nowhere) = (format!("{path}/joining"), json!({}));
-    let is_refused = async || it.put(&joining, &nowhere).await.status != 200;
+    let joining = format!("{path}/joining");
+    let is_refused = async || it.put(&joining, &json!({})).await.status != 200;
     eventually("the copy", async || is_refused().await.then_some(())).await;
     assert_eq!(it.post(&mappings, &mapping).await.reason(), "DIRECTORY_OFF");
     assert_eq!(it.delete(&created).await.reason(), "DIRECTORY_OFF");
@@ -180,37 +180,37 @@ async fn a_root_locks_nobody_out_by_making_them_its_last_owner() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stolen_account_that_staff_give_back_is_out_of_its_reach() {
+    const IDA: &str = "ida@elsewhere.example";
+    const BOB: &str = "bob@elsewhere.example";
     let mut customer = Customer::set().await;
     let (path, scim) = customer.connect().await;
-    let home = "ida@elsewhere.example";
-    let ida = customer.person(home, &[&customer.elsewhere]).await;
-    let platform = &customer.scene.platform;
-    let moved = json!({"email": GRACE, "password": PASSWORD});
-    let thief = platform.anonymous().sign_in(home, PASSWORD).await;
-    thief.post("/api/me/email", &moved).await.expect(204);
-    customer.browser_of(home).await.submit(&platform.link_mailed_to(GRACE).await, &[]).await;
-    let subject = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
-    customer.issuer.answer_with(vouched(subject, GRACE), Signature::Genuine);
-    let mut thief = Browser::of(&customer.scene);
-    thief.submit("/sign-in", &[("way", "directory"), ("email", GRACE)]).await;
-    thief.prove_with_password().await;
-    thief.submit("/second-factor", &[("answer", "consent")]).await;
-    let user = json!({"schemas": [ScimClient::USER], "userName": GRACE, "externalId": subject});
-    let user = scim.create("/Users", &user).await;
-    assert!(!text(&customer.user(&ida).await["provisioned_by_id"]).is_empty());
-
-    let undo = customer.wait_for_link(home, "/undo-address/").await;
-    Browser::of(&customer.scene).submit(&undo, &[]).await;
-    customer.scene.pass(Duration::hours(25)).await;
-    let decision = json!({"email": home});
-    customer.scene.owner.patch(&format!("/api/users/{ida}"), &decision).await.expect(200);
-    for is_active in [true, false] {
-        let operations = json!([{"op": "replace", "path": "active", "value": is_active}]);
-        scim.patch(&format!("/Users/{user}"), operations).await;
-        let account = customer.user(&ida).await;
-        assert!(account["email"] == home && account["status"] == "active", "{account}");
+    let (ida, ida_user) = customer.steal(&scim, IDA, GRACE, FIRST_ID).await;
+    let (bob, bob_user) = customer.steal(&scim, BOB, "bob@staff.example", SECOND_ID).await;
+    // A deactivation does not stop the undo link.
+    scim.set_active(&ida_user, false).await;
+    for home in [IDA, BOB] {
+        let undo = customer.wait_for_link(home, "/undo-address/").await;
+        assert_eq!(Browser::of(&customer.scene).submit(&undo, &[]).await.status, 200);
     }
-    customer.wait_for_link(home, "/new-password/").await;
+    customer.scene.pass(Duration::hours(25)).await;
+    for decision in [json!({"email": IDA}), json!({"status": "active"})] {
+        customer.scene.owner.patch(&format!("/api/users/{ida}"), &decision).await.expect(200);
+    }
+    customer.wait_until_only_elsewhere(&customer.scene.trust, &ida).await;
+    let folder = customer.scene.platform.folder();
+    let arguments = ["accounts", "recover", BOB, "--data-dir", "."];
+    let mut recovery = stories::Process::start(&folder, "recover", &arguments, &[]);
+    assert!(recovery.exit().await.success(), "{}", recovery.stderr());
+
+    for (id, user, home) in [(&ida, ida_user, IDA), (&bob, bob_user, BOB)] {
+        for is_active in [true, false] {
+            let operations = json!([{"op": "replace", "path": "active", "value": is_active}]);
+            scim.patch(&format!("/Users/{user}"), operations).await;
+            let account = customer.user(id).await;
+            assert!(account["email"] == home && account["status"] == "active", "{account}");
+        }
+    }
+    customer.wait_for_reset_link(IDA).await;
     eventually("the customer no longer sees the account", async || {
         let people = customer.scene.owner.get(&format!("{path}/provisioned-people")).await;
         (!people.expect(200).to_string().contains(&ida)).then_some(())
@@ -266,33 +266,26 @@ async fn it_gets_no_account_whose_removal_or_rejection_another_tenant_can_undo()
     assert_eq!(it.get(&vouchable).await.expect(200)["accounts"].as_array().map(Vec::len), Some(2));
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unused_account_that_it_gives_up_serves_other_tenants_but_not_a_successor() {
-    let customer = Customer::set().await;
-    let Customer { scene, elsewhere, .. } = &customer;
-    let (path, scim) = customer.connect().await;
-    let user = json!({"schemas": [ScimClient::USER], "userName": GRACE, "externalId": "7c9e6679-7425-40de-944b-e07fc1f90ae7"});
-    let grace = scim.create("/Users", &user).await;
-    scim.create_group("All", &[&grace]).await;
-    let mapping = json!({"group_name": "All", "organisation_id": scene.trust, "roles": ["user"]});
-    scene.owner.post(&format!("{path}/group-mappings"), &mapping).await.expect(201);
-    eventually("her group's role", async || customer.membership(&scene.trust, &grace).await).await;
-    let direct = json!({"user_id": grace, "roles": ["admin"]});
-    let members = format!("/api/organisations/{}/members", scene.school);
-    scene.owner.post(&members, &direct).await.expect(201);
-
-    let successor = "16fd2706-8baf-433b-82eb-8c7fada847da";
-    let operations = json!([{"op": "replace", "path": "externalId", "value": successor}]);
-    scim.patch(&format!("/Users/{grace}"), operations).await.expect(200);
-    eventually("the suspension", async || {
-        let direct = customer.membership(&scene.school, &grace).await;
-        direct.filter(|membership| membership["status"] == "suspended")
-    })
-    .await;
-    scene.owner.invite(elsewhere, GRACE, "user").await;
-    let link = customer.wait_for_link(GRACE, "/invitations/").await;
-    assert_eq!(scene.platform.anonymous().enrol(&link, "Grace", PASSWORD).await.0, 200);
-    assert!(customer.has_password(GRACE).await);
+impl Customer {
+    /// Moves another tenant's member to the customer's domain with their stolen password, and binds the account.
+    ///
+    /// Returns the account and its SCIM user.
+    async fn steal(&self, scim: &ScimClient, home: &str, work: &str, id: &str) -> (String, String) {
+        let account = self.person(home, &[&self.elsewhere, &self.scene.trust]).await;
+        let platform = &self.scene.platform;
+        let moved = json!({"email": work, "password": PASSWORD});
+        let thief = platform.anonymous().sign_in(home, PASSWORD).await;
+        thief.post("/api/me/email", &moved).await.expect(204);
+        self.browser_of(home).await.submit(&platform.link_mailed_to(work).await, &[]).await;
+        self.issuer.answer_with(vouched(id, work), Signature::Genuine);
+        let mut thief = Browser::of(&self.scene);
+        thief.submit("/sign-in", &[("way", "directory"), ("email", work)]).await;
+        thief.prove_with_password().await;
+        thief.submit("/second-factor", &[("answer", "consent")]).await;
+        let user = scim.create("/Users", &scim_user(work, id)).await;
+        assert!(!text(&self.user(&account).await["provisioned_by_id"]).is_empty());
+        (account, user)
+    }
 }
 
 impl Browser {
