@@ -5,13 +5,17 @@ use crate::Permission;
 /// The scope that suspends and resumes roots, books applications for them, and writes their `platform.` attributes.
 pub const BILLING_SCOPE: &str = "organisations.billing";
 
+/// The scope with which a back office also grants customers' roles that are not invitable.
+pub const APPOINT_SCOPE: &str = "administrators.appoint";
+
 /// All scopes that a service account can have, in the order in which pages offer them.
-pub const SCOPES: [&str; 19] = [
+pub const SCOPES: [&str; 20] = [
     "users.read",
     "users.invite",
     "users.suspend",
     "permissions.check",
     "organisations.onboard",
+    APPOINT_SCOPE,
     BILLING_SCOPE,
     Permission::TemplatesRead.as_str(),
     Permission::TemplatesUpdate.as_str(),

@@ -29,6 +29,8 @@ pub enum Feature {
     /// A root's own directory, a directory that is switched off, and joining by a directory. 0.6.0 would give the first
     /// the reach of the platform's, sign in at the second, and show the third as a join link.
     CustomerSso,
+    /// The scope `administrators.appoint`. 0.6.0 would not note its removal, on which acceptances depend.
+    Appointing,
 }
 
 impl Feature {
@@ -37,9 +39,11 @@ impl Feature {
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
         match self {
-            Self::OpaqueCursors | Self::WaitingUsers | Self::Saml | Self::CustomerSso => {
-                Version(0, 7)
-            }
+            Self::OpaqueCursors
+            | Self::WaitingUsers
+            | Self::Saml
+            | Self::CustomerSso
+            | Self::Appointing => Version(0, 7),
         }
     }
 }

@@ -1832,6 +1832,7 @@ scope-users-invite = Konten für eingeladene Personen anlegen
 scope-users-suspend = ein Konto über seine Adresse finden und sperren
 scope-permissions-check = fragen, was jemand darf
 scope-organisations-onboard = eine eigenständige Organisation anlegen und ihren ersten Inhaber einladen
+scope-administrators-appoint = bei Kunden auch Rollen vergeben, die nicht für Dienste freigegeben sind, soweit die eigenen Rechte reichen, aber keine Inhaber ernennen
 scope-organisations-billing = Kunden sperren und entsperren, ihre Anwendungen buchen und ihre Plattform-Attribute setzen
 scope-templates-read = die E-Mail-Vorlagen lesen
 scope-templates-update = die E-Mail-Vorlagen ändern

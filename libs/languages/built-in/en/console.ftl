@@ -1832,6 +1832,7 @@ scope-users-invite = create accounts for invited people
 scope-users-suspend = find an account by its address, and suspend it
 scope-permissions-check = ask what anybody may do
 scope-organisations-onboard = create a top-level organisation and invite its first owner
+scope-administrators-appoint = grant customers' roles that are not invitable, within its own permissions, but never make an owner
 scope-organisations-billing = suspend and resume customers, book their applications, and set their platform attributes
 scope-templates-read = read email templates
 scope-templates-update = change email templates

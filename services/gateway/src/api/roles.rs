@@ -46,7 +46,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotFound])
             .refuses(&[RoleBuiltIn, LastOwner, OrganisationArchived])
-            .refuses(&[OrganisationSuspended])
+            .refuses(&[OrganisationSuspended, RoleNotInvitable])
             .forward::<UpdateRoleRequest>(),
         Operation::delete("/api/roles/{id}", 204)
             .named("deleteRole", "Delete a role")
@@ -71,6 +71,6 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .with_location("/api/roles/{id}")
         .refuses(&[PermissionMissing, RolesReserved, GrantCeilingExceeded, OrganisationNotFound])
         .refuses(&[ApplicationNotFound, RoleExists, OrganisationArchived])
-        .refuses(&[OrganisationSuspended])
+        .refuses(&[OrganisationSuspended, RoleNotInvitable])
         .forward::<CreateRoleRequest>()
 }

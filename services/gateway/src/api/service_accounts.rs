@@ -29,7 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(organisation_id())
             .required(&["name"])
             .answers::<CreateServiceAccountResponse>()
-            .refuses(&[ServiceAccountExists])
+            .refuses(&[ServiceAccountExists, UpgradeInProgress])
             .forward::<CreateServiceAccountRequest>(),
         Operation::get("/api/service-accounts/{id}", 200)
             .named("getServiceAccount", "Read a service account")
@@ -49,7 +49,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"disabled": true}))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn])
+            .refuses(&[ServiceAccountNotFound, ServiceAccountBuiltIn, UpgradeInProgress])
             .handle(update),
         Operation::delete("/api/service-accounts/{id}", 204)
             .named("deleteServiceAccount", "Delete a service account")

@@ -20,7 +20,10 @@ pub(crate) mod update;
 pub(crate) mod workload;
 
 use api::identity::v1::{ServiceAccountChange, ServiceAccountChanged};
-use db::{DbErr, Transaction};
+use db::{
+    DbErr, Transaction,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Duration, Uuid};
 use sea_orm::{
     ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _, QuerySelect as _,
@@ -131,6 +134,15 @@ pub(crate) async fn publish_change(
     by: &Caller,
 ) -> Result<(), DbErr> {
     publish_event(identity, tx, account.id, &change_event(account, change, by)).await
+}
+
+/// Refuses a scope that an account gains while the last release still runs.
+async fn require_upgrade_for(tx: &Transaction, added_scopes: &[String]) -> Result<(), Error> {
+    let appoints = added_scopes.iter().any(|scope| scope == kernel::APPOINT_SCOPE);
+    if appoints && is_blocked(tx, Feature::Appointing).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok(())
 }
 
 fn change_event(

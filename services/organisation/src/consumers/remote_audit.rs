@@ -115,6 +115,7 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
             }
         }
         account_facts.extend(account_fact(&action));
+        account_facts.extend(appointing_fact(&action));
         record_remote_action(service, &change, action).await?;
     }
     // Either events have changed places, or a restored identity service uses versions again. Only it can tell.
@@ -135,6 +136,16 @@ fn account_fact(action: &RemoteAction) -> Option<Fact<'static>> {
         _ => Kind::IdUsed,
     };
     Some(kind.about(account, action.at))
+}
+
+fn appointing_fact(action: &RemoteAction) -> Option<Fact<'static>> {
+    let appoints = |scopes: &[String]| scopes.iter().any(|scope| scope == kernel::APPOINT_SCOPE);
+    let kind = action.details.iter().find_map(|detail| match detail {
+        AuditDetail::AddedScopes(scopes) if appoints(scopes) => Some(Kind::AppointingGained),
+        AuditDetail::RemovedScopes(scopes) if appoints(scopes) => Some(Kind::AppointingLost),
+        _ => None,
+    })?;
+    Some(kind.about(action.target.1?, action.at))
 }
 
 fn decode(message: &Message) -> Option<RemoteEvent> {

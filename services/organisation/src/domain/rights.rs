@@ -58,6 +58,8 @@ pub(crate) struct HeldRole {
 pub(crate) enum GrantorKind {
     Person,
     ServiceAccount,
+    /// A service account with the scope `administrators.appoint`. It also grants customers' roles that are not invitable.
+    BackOffice,
     /// This application, with the scope `api.manage`. It grants its own roles and Usher's invitable ones, as far as its
     /// person could.
     Application(Uuid),

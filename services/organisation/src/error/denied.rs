@@ -113,7 +113,8 @@ pub(super) fn message(denied: &Denied) -> &'static str {
              application, or above it, can grant this role"
         }
         Denied::NotInvitable(_) => {
-            "a service account can grant only roles that a person has marked as invitable"
+            "a service account can grant only roles that a person has marked as invitable; with \
+             the scope administrators.appoint, it also grants a customer's other roles below owner"
         }
         Denied::ApplicationRoleNotInvitable { .. } => {
             "this is a role of an application, and a service account can grant it only if it \

@@ -6,7 +6,9 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use kernel::{AuditAction, EmailAddress, Fields, Malformed, Strength, Time, Uuid, parse_id};
+use kernel::{
+    APPOINT_SCOPE, AuditAction, EmailAddress, Fields, Malformed, Strength, Time, Uuid, parse_id,
+};
 use sea_orm::{DbErr, EntityTrait as _};
 use service::{Caller, CallerKind, RequestKey};
 use tonic::{Request, Status};
@@ -123,6 +125,14 @@ impl Call {
         Ok(Some(Self::in_background(Caller::background(id, kind, as_of), action)))
     }
 
+    /// Gives the call of an absent service account the scope `administrators.appoint`.
+    pub(crate) fn appointing(mut self) -> Self {
+        if let CallerKind::Service { scopes } = &mut self.caller.kind {
+            scopes.push(APPOINT_SCOPE.to_owned());
+        }
+        self
+    }
+
     /// Creates a call by the same caller for one row of an import, or one half of a move. It has its own organisation.
     pub(crate) fn for_row(&self) -> Self {
         Self {
@@ -231,6 +241,9 @@ impl Call {
         }
         if let Some(application) = self.managing_application() {
             return GrantorKind::Application(application);
+        }
+        if self.has_scope(APPOINT_SCOPE) {
+            return GrantorKind::BackOffice;
         }
         if self.is_person() { GrantorKind::Person } else { GrantorKind::ServiceAccount }
     }

@@ -15,10 +15,11 @@ use sea_orm::entity::prelude::*;
 pub(crate) use self::{
     departures::{Departures, find_departures},
     questions::{
-        email_changed_at, ended_memberships, has_changed_member, has_had_credentials, has_left,
-        has_lost_role, has_reduced_access, has_withdrawn_access, import_times, is_api_credential,
-        is_overruled, is_repaired_since, is_used, losses_since, moved_since, newest_access_webhook,
-        removed_applications, shaped_by, stopped_accounts, was_erased, withdrawals,
+        AccountStates, account_states, email_changed_at, ended_memberships, has_changed_member,
+        has_had_credentials, has_left, has_lost_role, has_reduced_access, has_withdrawn_access,
+        import_times, is_api_credential, is_overruled, is_repaired_since, is_used, losses_since,
+        moved_since, newest_access_webhook, removed_applications, shaped_by, was_erased,
+        withdrawals,
     },
     released::{keep_before_pruning, was_corrected},
 };
@@ -66,6 +67,9 @@ pub(crate) enum Kind<'a> {
     /// The service account was disabled or deleted.
     AccountStopped,
     AccountEnabled,
+    /// The service account has got the scope `administrators.appoint`.
+    AppointingGained,
+    AppointingLost,
     /// The service account has become a member as an API credential, which it stays for ever. The organisation is the
     /// one that it is bound to.
     CredentialAdded,
@@ -105,6 +109,8 @@ impl<'a> Kind<'a> {
             Self::AccessWebhook(application) => format!("access_webhook:{application}"),
             Self::AccountStopped => "account_stopped".to_owned(),
             Self::AccountEnabled => "account_enabled".to_owned(),
+            Self::AppointingGained => "appointing_gained".to_owned(),
+            Self::AppointingLost => "appointing_lost".to_owned(),
             Self::CredentialAdded => fact::CREDENTIAL_ADDED.to_owned(),
             Self::EmailChanged => "email_changed".to_owned(),
             Self::UserImported(source) => format!("user_imported:{source}"),

@@ -26,11 +26,12 @@ use crate::{
     Organisations,
     domain::permission::Permission,
     entity::{
+        invitation::InviterKind,
         invitation_import::{Entity, Model},
         person,
     },
     error::Error,
-    foundation::call::Call,
+    foundation::{call::Call, facts},
 };
 
 /// The largest request: a file of 3 MiB, and the other fields.
@@ -79,8 +80,12 @@ async fn visible(
 async fn call_of_inviter(service: &Organisations, import: &Model) -> Result<Option<Call>, DbErr> {
     let Model { inviter_id, inviter_kind, .. } = *import;
     let action = AuditAction::InvitationsImport;
-    Call::of_inviter(service.database.read(), inviter_id, inviter_kind, action, service.clock.now())
-        .await
+    let database = service.database.read();
+    let call =
+        Call::of_inviter(database, inviter_id, inviter_kind, action, service.clock.now()).await?;
+    let appoints = inviter_kind == InviterKind::ServiceAccount
+        && facts::account_states(database, &[inviter_id]).await?.appointing.contains(&inviter_id);
+    Ok(if appoints { call.map(Call::appointing) } else { call })
 }
 
 /// Converts an import to its protobuf form, with the name of its inviter, its notices and the roles that it will give.

@@ -7,7 +7,10 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 use service::Caller;
 use tonic::Code;
 
-use super::{begin_session, change_event, hash, publish_event, require_operator, workload};
+use super::{
+    begin_session, change_event, hash, publish_event, require_operator, require_upgrade_for,
+    workload,
+};
 use crate::{
     Identity,
     accounts::users::organisation_path,
@@ -105,6 +108,7 @@ pub(crate) async fn create(
         workload_subject: account.workload_subject.clone(),
         ..change_event(&account, ServiceAccountChange::Created, caller)
     };
+    require_upgrade_for(&tx, &event.added_scopes).await?;
     publish_event(identity, &tx, account.id, &event).await?;
     tx.commit().await?;
     Ok(CreateServiceAccountResponse { service_account: Some(account.into()), secret })

@@ -6,7 +6,10 @@ use kernel::{Fields, Malformed, parse_id};
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::Caller;
 
-use super::{begin_session, change_event, lock_unchanged, publish_event, require_operator};
+use super::{
+    begin_session, change_event, lock_unchanged, publish_event, require_operator,
+    require_upgrade_for,
+};
 use crate::{
     Identity,
     domain::service_account_scopes,
@@ -50,6 +53,7 @@ pub(crate) async fn set_scopes(
         removed_scopes: service_account_scopes::difference(&before.scopes, &scopes),
         ..change_event(&before, ServiceAccountChange::Scopes, caller)
     };
+    require_upgrade_for(&tx, &event.added_scopes).await?;
     let mut after = service_account::Model { scopes, ..before };
     let mut ended = Vec::new();
     if !event.removed_scopes.is_empty() {

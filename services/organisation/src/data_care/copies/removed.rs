@@ -20,7 +20,7 @@ use crate::{
         change::Change,
         facts::{
             self,
-            Kind::{AccountEnabled, AccountStopped, UserErased},
+            Kind::{AccountEnabled, AccountStopped, AppointingGained, AppointingLost, UserErased},
         },
         grants::bookkeeping,
     },
@@ -84,11 +84,20 @@ pub(super) async fn follow_service_account(
         return Ok(false);
     }
     let database = service.database.read();
-    let was_stopped = facts::stopped_accounts(database, &[id]).await?.contains(&id);
+    let copy = facts::account_states(database, &[id]).await?;
+    let was_stopped = copy.stopped.contains(&id);
     let mut client = ServiceAccountServiceClient::new(identity(service).await?);
     let request = GetServiceAccountRequest { id: id.to_string() };
     if let Some(answer) = found(client.get_service_account(request).await)? {
-        return copy_state(service, id, answer.service_account, was_stopped).await;
+        let mut scopes = answer.service_account.iter().flat_map(|account| &account.scopes);
+        let appoints = scopes.any(|scope| scope == kernel::APPOINT_SCOPE);
+        let has_other_scope = appoints != copy.appointing.contains(&id);
+        if has_other_scope {
+            copy_appointing(service, id, appoints).await?;
+        }
+        return Ok(
+            copy_state(service, id, answer.service_account, was_stopped).await? || has_other_scope
+        );
     }
     require_same_platform(service).await?;
     if memberships_of(id).one(database).await?.is_none() {
@@ -106,6 +115,14 @@ pub(super) async fn follow_service_account(
     facts::write_unlocked(&change, &[AccountStopped.about(id, change.now)]).await?;
     change.record(repair_record("service_account", id)).await?;
     change.commit_as_usher().await.map(|()| true)
+}
+
+async fn copy_appointing(service: &Organisations, id: Uuid, appoints: bool) -> Result<(), DbErr> {
+    let change = service.begin_as_usher(AuditAction::ServiceAccountsSetScopes).await?;
+    let kind = if appoints { AppointingGained } else { AppointingLost };
+    facts::write_unlocked(&change, &[kind.about(id, change.now)]).await?;
+    change.record(repair_record("service_account", id)).await?;
+    change.commit_as_usher().await
 }
 
 async fn copy_state(

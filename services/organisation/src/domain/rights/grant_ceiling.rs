@@ -1,5 +1,5 @@
 //! The grant ceiling: nobody grants more permissions than they hold, or for longer. Service accounts grant only
-//! invitable roles.
+//! invitable roles, unless they have the scope to appoint administrators.
 
 use kernel::Time;
 
@@ -34,9 +34,12 @@ impl Rights {
         grantor_kind: GrantorKind,
         until: Option<Time>,
     ) -> Result<(), Denied> {
-        if let Some(role) =
-            roles.iter().find(|it| grantor_kind == GrantorKind::ServiceAccount && !it.invitable)
-        {
+        let needs_person = |role: &&Role| match grantor_kind {
+            GrantorKind::ServiceAccount => !role.invitable,
+            GrantorKind::BackOffice => !role.invitable && !self.is_appointable(role),
+            GrantorKind::Person | GrantorKind::Application(_) | GrantorKind::Provisioning => false,
+        };
+        if let Some(role) = roles.iter().find(needs_person) {
             return Err(Denied::NotInvitable(role.key.clone()));
         }
         self.require_to_hold(roles)?;
@@ -47,6 +50,11 @@ impl Rights {
         }
         // Last, so that nobody is sent to confirm a role that they cannot grant.
         grantor_kind.require_no_confirmation(roles)
+    }
+
+    /// Returns true if a role is held in a customer's tree, and its holder can neither make an owner nor become one.
+    fn is_appointable(&self, role: &Role) -> bool {
+        self.depth > 0 && !self.needed_for(role).contains(Permission::OwnersManage)
     }
 
     /// Checks that roles which the subject gives to themselves rest on direct rights. They would outlive a group.
@@ -85,13 +93,19 @@ impl Rights {
         let had = before.map_or(Permissions::NONE, |role| role.permissions);
         let gains = !after.permissions.is_subset_of(had);
         let was_invitable = before.is_some_and(|role| role.invitable);
-        if grantor_kind == GrantorKind::ServiceAccount
+        if grantor_kind.without_appointing() == GrantorKind::ServiceAccount
             && after.invitable
             && (gains || !was_invitable)
         {
             return Err(Denied::NotInvitable(after.key.clone()));
         }
         let gained = after.permissions.without(had);
+        // A back office could otherwise appoint somebody to a harmless role, and then make that an owner's.
+        let is_like_owner =
+            gained.contains(Permission::OwnersManage) || gained.contains(Permission::SsoManage);
+        if grantor_kind == GrantorKind::BackOffice && is_like_owner {
+            return Err(Denied::NotInvitable(after.key.clone()));
+        }
         if before.is_some() && !gained.is_subset_of(self.permissions_until(None)) {
             return Err(Denied::TooLong(after.key.clone()));
         }
@@ -144,6 +158,11 @@ impl Rights {
 }
 
 impl GrantorKind {
+    /// Returns the kind for everything but giving a person one of Usher's roles. A back office has no more rights there.
+    pub(crate) fn without_appointing(self) -> Self {
+        if self == Self::BackOffice { Self::ServiceAccount } else { self }
+    }
+
     /// Limits an application to Usher's invitable roles. It could otherwise invite itself as `admin`.
     pub(crate) fn require_no_confirmation(self, roles: &Roles) -> Result<(), Denied> {
         match (self, roles.iter().find(|role| !role.invitable)) {
@@ -251,6 +270,23 @@ mod tests {
             |role: BuiltIn| rights.require_to_give(&role.into(), GrantorKind::ServiceAccount, None);
         assert_eq!(grant(BuiltIn::User), Ok(()));
         assert_eq!(grant(BuiltIn::Approver), Err(Denied::NotInvitable("approver".to_owned())));
+    }
+
+    #[test]
+    fn a_back_office_appoints_no_owner_and_nobody_at_the_platform() {
+        let at_platform = holding(0, &[BuiltIn::Owner]);
+        let at_root = at_platform.at_child();
+        let grants = |rights: &Rights, role: BuiltIn| {
+            rights.require_to_give(&role.into(), GrantorKind::BackOffice, None).is_ok()
+        };
+        assert!(grants(&at_root, BuiltIn::Admin) && grants(&at_root, BuiltIn::Approver));
+        assert!(!grants(&at_root, BuiltIn::Owner) && !grants(&at_root, BuiltIn::SsoAdmin));
+        assert!(!grants(&at_platform, BuiltIn::Admin));
+        assert!(!grants(&holding(0, &[BuiltIn::Auditor]).at_child(), BuiltIn::Admin));
+        let invitable = Role { invitable: true, ..BuiltIn::Approver.role() };
+        for role in [invitable, BuiltIn::SsoAdmin.role(), BuiltIn::Owner.role()] {
+            assert!(at_root.require_to_define(None, &role, GrantorKind::BackOffice).is_err());
+        }
     }
 
     #[test]

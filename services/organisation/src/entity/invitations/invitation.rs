@@ -392,7 +392,9 @@ impl From<GrantorKind> for InviterKind {
     fn from(grantor_kind: GrantorKind) -> Self {
         match grantor_kind {
             GrantorKind::Person | GrantorKind::Application(_) => Self::Person,
-            GrantorKind::ServiceAccount | GrantorKind::Provisioning => Self::ServiceAccount,
+            GrantorKind::ServiceAccount | GrantorKind::BackOffice | GrantorKind::Provisioning => {
+                Self::ServiceAccount
+            }
         }
     }
 }

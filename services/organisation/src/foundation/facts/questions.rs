@@ -1,7 +1,7 @@
 //! The questions that rules ask about the past.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+    collections::{BTreeSet, HashMap, HashSet},
     ops::RangeInclusive,
 };
 
@@ -152,21 +152,39 @@ pub(crate) async fn ended_memberships(
     Ok(ends.iter().map(|it| (it.subject_id, it.organisation_id)).collect())
 }
 
-/// Returns those of the service accounts that are disabled or deleted.
+/// The states of some service accounts on which their invitations depend.
+#[derive(Default)]
+pub(crate) struct AccountStates {
+    /// Those that are disabled or deleted.
+    pub stopped: HashSet<Uuid>,
+    /// Those that have the scope `administrators.appoint`.
+    pub appointing: HashSet<Uuid>,
+}
+
+/// Returns the states of service accounts.
 ///
 /// The time of the event decides, because events can change places. A full sync adds the facts of lost events.
-pub(crate) async fn stopped_accounts(
+pub(crate) async fn account_states(
     connection: &db::Connection,
     accounts: &[Uuid],
-) -> Result<Vec<Uuid>, DbErr> {
+) -> Result<AccountStates, DbErr> {
+    use Kind::{AccountEnabled, AccountStopped, AppointingGained, AppointingLost};
+    let mut states = AccountStates::default();
     if accounts.is_empty() {
-        return Ok(Vec::new());
+        return Ok(states);
     }
-    let changes = about(connection, accounts, &[Kind::AccountStopped, Kind::AccountEnabled]);
-    let changes = changes.order_by_asc(Column::At).order_by_asc(Column::Id).all(connection).await?;
-    let mut latest = BTreeMap::from_iter(changes.into_iter().map(|it| (it.subject_id, it.kind)));
-    latest.retain(|_, kind| *kind == Kind::AccountStopped.key());
-    Ok(latest.into_keys().collect())
+    let kinds = [AccountStopped, AccountEnabled, AppointingGained, AppointingLost];
+    let changes = about(connection, accounts, &kinds);
+    for change in changes.order_by_asc(Column::At).order_by_asc(Column::Id).all(connection).await? {
+        let account = change.subject_id;
+        match kinds.into_iter().find(|kind| kind.key() == change.kind) {
+            Some(AccountStopped) => states.stopped.insert(account),
+            Some(AccountEnabled) => states.stopped.remove(&account),
+            Some(AppointingGained) => states.appointing.insert(account),
+            _ => states.appointing.remove(&account),
+        };
+    }
+    Ok(states)
 }
 
 /// Returns the earliest known time in a period by which a user had changed their email address.

@@ -104,6 +104,7 @@ fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
             (did(&[MembersRemove]).and(is_move()).and(was_excluded.not()), vec![])
         }
         Kind::InvitationRevoked | Kind::OrganisationMoved => return None,
+        Kind::AppointingGained | Kind::AppointingLost => return None,
         Kind::AccessWebhook(_) | Kind::CredentialAdded | Kind::RequestOverruled => return None,
         Kind::ShapedBy(caller) => {
             let changes_default = did(&[ApplicationsUpdate, OrganisationsUpdate])

@@ -67,7 +67,10 @@ async fn a_late_fact_replaces_no_newer_one(test_infra: TestInfra) {
         ([aged(Kind::AccountStopped, 1), aged(Kind::AccountEnabled, 1)], false),
     ] {
         write_unlocked(&change, &facts).await.unwrap();
-        assert_eq!(stopped_accounts(&change, &[account]).await.unwrap() == [account], is_stopped);
+        assert_eq!(
+            account_states(&change, &[account]).await.unwrap().stopped.contains(&account),
+            is_stopped
+        );
     }
     assert_eq!(fact::Entity::find().count(change.connection()).await.unwrap(), 2);
 }
@@ -99,7 +102,7 @@ async fn changes_of_accounts_leave_facts(test_infra: TestInfra) {
 
     let is_repaired = ask_each_source(&fixture, async |connection| {
         assert!(is_used(connection, new).await.unwrap());
-        assert_eq!(stopped_accounts(connection, &accounts).await.unwrap(), [stopped]);
+        assert_eq!(account_states(connection, &accounts).await.unwrap().stopped, [stopped].into());
         let found = email_changed_at(connection, ada.id, start..=fixture.now()).await.unwrap();
         assert_eq!(found, Some(changed_at));
         assert!(!is_repaired_since(connection, ada.id, changed_at).await.unwrap());

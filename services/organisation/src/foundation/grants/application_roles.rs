@@ -21,7 +21,7 @@ impl Grantor<'_> {
             GrantorKind::Application(own) if own == application => GrantorKind::Person,
             // The refusals below would name the roles of the other application.
             GrantorKind::Application(_) => return Err(Denied::NeedsConfirmation(None)),
-            kind => kind,
+            kind => kind.without_appointing(),
         };
         let is_given_below = |role: &Role| role.given_below.unwrap_or(role.id == *default_role);
         // The root counts in the platform's place, because a customer's sole owner has no colleague to ask.

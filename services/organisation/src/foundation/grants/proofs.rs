@@ -136,7 +136,9 @@ impl Grantor<'_> {
     ///
     /// For a role of an application, the caller must have checked `applications.manage`.
     pub(crate) fn replace(&self, old: Uuid, role: Role) -> Result<Replacement, Denied> {
-        self.require(&Holding::new(Roles::from_iter([role.clone()]), Validity::default()))?;
+        // A back office appoints people one by one. A replacement would also change defaults and group mappings.
+        let grantor = Grantor { kind: self.kind.without_appointing(), ..*self };
+        grantor.require(&Holding::new(Roles::from_iter([role.clone()]), Validity::default()))?;
         Ok(Replacement { old, role })
     }
 

@@ -96,7 +96,7 @@ pub(crate) async fn accept(
     let inviter =
         membership::lock_rights(&change, accepted.inviter_id, accepted.organisation_id, change.now)
             .await?;
-    let Acceptance { offer, needs_approval, is_first_owner } =
+    let Acceptance { offer, needs_approval, is_first_owner, inviter_kind } =
         evaluate(&change, &accepted, &inviter).await?;
     // A join link is a shared link with which people request their own invitation. It must not give back a membership
     // or role that the invitee has lost. That was checked when they used the link, but may have changed since.
@@ -134,7 +134,7 @@ pub(crate) async fn accept(
     if accepted.access_request_id.is_none() {
         let grantor = match is_first_owner {
             true => Grantor::of_first_owner(),
-            false => grantor_of(&accepted, &inviter),
+            false => grantor_of(&accepted, inviter_kind, &inviter),
         };
         fulfil_invitation(&change, &accepted, &grantor, offer, open_invitations).await?;
     }

@@ -13,7 +13,7 @@ pub(crate) use self::view::{build_proto, build_protos, for_invitee};
 use crate::{
     domain::{
         invitation_policy::InvitationPolicy,
-        rights::{Denied, Rights},
+        rights::{Denied, GrantorKind, Rights},
         role::{BuiltIn, Roles},
     },
     entity::{
@@ -38,6 +38,7 @@ pub(crate) struct Acceptance {
     pub needs_approval: bool,
     /// True for the first owner of a newly onboarded root. The inviter then needs no rights, and nobody must approve.
     pub is_first_owner: bool,
+    pub inviter_kind: GrantorKind,
 }
 
 /// The rights of inviters, by inviter and organisation.
@@ -58,8 +59,8 @@ struct AcceptanceContext {
     application_roles: role::ByPlace,
     /// The ids of the invitations that are for the first owner of a root.
     first_owners: Vec<Uuid>,
-    /// The inviters that are disabled or deleted service accounts.
-    stopped_inviters: Vec<Uuid>,
+    /// The inviters that are service accounts.
+    accounts: facts::AccountStates,
     join_links: Origins,
 }
 
@@ -115,7 +116,7 @@ impl AcceptanceContext {
         let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
         let places = Vec::from_iter(places);
         Ok(Self {
-            stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
+            accounts: facts::account_states(connection, &accounts).await?,
             chains,
             direct_members: member_dates::find_direct(connection, offers, &members).await?,
             members,
@@ -159,7 +160,8 @@ impl AcceptanceContext {
         let needs_approval =
             (policy.approval_required() || offer.needs_approval) && !is_first_owner;
         let granted = Holding { attributes: offer.attributes(), ..granted };
-        Ok(Acceptance { offer: granted, needs_approval, is_first_owner })
+        let inviter_kind = self.inviter_kind(offer);
+        Ok(Acceptance { offer: granted, needs_approval, is_first_owner, inviter_kind })
     }
 
     /// Returns the invitee's membership, unless it has ended.

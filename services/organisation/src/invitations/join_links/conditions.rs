@@ -94,7 +94,8 @@ impl Conditions {
                 return Err(Error::ApplicationWithoutRedirect);
             }
         }
-        Ok(require_to_offer(offer, grantor_of(&link.offer(), creator).kind, creator)?)
+        let grantor = grantor_of(&link.offer(), link.creator_kind.into(), creator);
+        Ok(require_to_offer(offer, grantor.kind, creator)?)
     }
 
     /// Returns the status of each link of the organisation. The number of queries does not depend on their number.
@@ -114,7 +115,7 @@ impl Conditions {
         creators.dedup();
         let mut rights = membership::rights_of_all(connection, &creators, now).await?;
         let creator_ids = Vec::from_iter(creators.iter().map(|(id, _)| *id));
-        let stopped = facts::stopped_accounts(connection, &creator_ids).await?;
+        let stopped = facts::account_states(connection, &creator_ids).await?.stopped;
         rights.retain(|(creator, _), _| !stopped.contains(creator));
 
         let no_rights = Rights::default();

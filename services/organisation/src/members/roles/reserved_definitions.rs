@@ -3,23 +3,28 @@
 use crate::{
     domain::{
         permission::Permission,
-        rights::{Denied, Rights},
+        rights::{Denied, GrantorKind, Rights},
         role::{BuiltIn, Role, RoleKey},
     },
     entity::role,
     error::Error,
+    foundation::grants::Grantor,
 };
 
-/// Checks a new or changed role. `rights` are the caller's at its root.
+/// Checks a new or changed role. `grantor` is the caller at its root.
 ///
-/// A copy is a role that comes to have all permissions of a reserved one.
+/// A copy is a role that comes to have all permissions of a reserved one. A back office could grant it, so it
+/// does not count as the platform here.
 pub(super) async fn require_to_define(
     connection: &db::Connection,
-    rights: &Rights,
+    grantor: &Grantor<'_>,
     before: Option<&Role>,
     after: &role::Model,
 ) -> Result<(), Error> {
-    if after.is_application_role || rights.allow_from(1, Permission::RolesManage) {
+    let rights = grantor.rights;
+    let is_platform =
+        rights.allow_from(1, Permission::RolesManage) && grantor.kind != GrantorKind::BackOffice;
+    if after.is_application_role || is_platform {
         return Ok(());
     }
     let defined = after.role();

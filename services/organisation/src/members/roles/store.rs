@@ -53,8 +53,7 @@ pub(crate) async fn write(
 ) -> Result<(), Error> {
     let replaced = created.replaces().map(BuiltIn::role);
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
-    reserved_definitions::require_to_define(change, grantor.rights, replaced.as_ref(), created)
-        .await?;
+    reserved_definitions::require_to_define(change, grantor, replaced.as_ref(), created).await?;
     insert(change, created, replacement).await?;
     facts::note_shaped(change, created.id).await?;
 

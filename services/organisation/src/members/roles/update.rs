@@ -15,7 +15,7 @@ use crate::{
         role::{self, Column},
     },
     error::Error,
-    foundation::{audit::write::Record, call::Call, facts, writers::Update},
+    foundation::{audit::write::Record, call::Call, facts, grants::Grantor, writers::Update},
     members::roles,
     shared_rules::consequences,
 };
@@ -64,14 +64,11 @@ pub(crate) async fn update(
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    found.rights.require_to_define(
-        Some(&found.role.role()),
-        &requested.role(),
-        call.grantor_kind(),
-    )?;
+    let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
+    found.rights.require_to_define(Some(&found.role.role()), &requested.role(), grantor.kind)?;
     reserved_definitions::require_to_define(
         &change,
-        &found.rights,
+        &grantor,
         Some(&found.role.role()),
         &requested,
     )
@@ -90,7 +87,7 @@ pub(crate) async fn update(
     if is_wider || gains_reach || gains_grantors || gains(&found.role, &requested) {
         found.rights.require_active()?;
     }
-    if call.grantor_kind() == GrantorKind::ServiceAccount
+    if grantor.kind.without_appointing() == GrantorKind::ServiceAccount
         && requested.invitable
         && (gains_reach || gains(&found.role, &requested))
     {

@@ -46,6 +46,7 @@ pub(crate) fn require_to_offer(
     rights: &Rights,
 ) -> Result<(), Denied> {
     rights.require(Permission::InvitationsCreate)?;
+    let kind = kind.without_appointing();
     offer.clone().authorise(&Grantor { kind, rights, to_self: false }, None).map(drop)
 }
 

@@ -75,7 +75,8 @@ async fn rules_still_know_what_pruned_records_said(test_infra: TestInfra) {
         };
         insert(database, vec![row]).await.unwrap();
     };
-    let stopped = async || facts::stopped_accounts(database, &[account]).await.unwrap();
+    let stopped =
+        async || Vec::from_iter(facts::account_states(database, &[account]).await.unwrap().stopped);
     add("service_accounts.disable", "service_account", account, 0).await;
     add("members.remove", "membership", member, 0).await;
     add("applications.remove", "application", application, 0).await;

@@ -5,7 +5,10 @@ use kernel::Time;
 
 use super::AcceptanceContext;
 use crate::{
-    domain::{permission::Permission, rights::Rights},
+    domain::{
+        permission::Permission,
+        rights::{GrantorKind, Rights},
+    },
     entity::{invitation::Model, membership},
     foundation::grants::{Grantor, Holding, ResolvedOffer},
 };
@@ -22,9 +25,12 @@ impl AcceptanceContext {
         let until = self.member(offer, now).map_or(offer.membership_expires_at, |it| it.expires_at);
         let resolved = self.resolve(offer, self.chains.get(&offer.organisation_id)?)?;
         let is_first_owner = self.first_owners.contains(&offer.id);
-        let grantor =
-            if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
-        if self.stopped_inviters.contains(&offer.inviter_id)
+        let grantor = if is_first_owner {
+            Grantor::of_first_owner()
+        } else {
+            grantor_of(offer, self.inviter_kind(offer), inviter)
+        };
+        if self.accounts.stopped.contains(&offer.inviter_id)
             || is_first_owner && resolved.access.iter().any(|role| !role.invitable)
             || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
         {
@@ -32,6 +38,14 @@ impl AcceptanceContext {
         }
         grantor.require_to_offer_attributes(&offer.attributes()).ok()?;
         resolved.authorise(&grantor, until).ok()
+    }
+
+    /// Returns the kind of grantor that an inviter is now. A service account may have lost its scope.
+    pub(super) fn inviter_kind(&self, offer: &Model) -> GrantorKind {
+        match self.accounts.appointing.contains(&offer.inviter_id) {
+            true => GrantorKind::BackOffice,
+            false => offer.inviter_kind.into(),
+        }
     }
 }
 
@@ -60,9 +74,9 @@ pub(crate) async fn resolve_all(
 }
 
 /// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
-pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
+pub(crate) fn grantor_of<'a>(offer: &Model, kind: GrantorKind, rights: &'a Rights) -> Grantor<'a> {
     if offer.inviter_id == kernel::PROVISIONING_ID {
         return Grantor::of_provisioning();
     }
-    Grantor { kind: offer.inviter_kind.into(), rights, to_self: offer.is_to_inviter() }
+    Grantor { kind, rights, to_self: offer.is_to_inviter() }
 }
