@@ -59,6 +59,10 @@ permissions! {
 }
 
 impl Permission {
+    /// The permissions that have an effect only if they are held at the platform.
+    pub const AT_PLATFORM: &[Self] =
+        &[Self::OperationsManage, Self::UsersManage, Self::UsersSupport];
+
     /// Returns the permission with this key.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
         let entry = Self::CATALOGUE.iter().find(|(_, key, _)| *key == text);

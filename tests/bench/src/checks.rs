@@ -48,7 +48,7 @@ pub async fn measure() -> Result<()> {
             permission: "invitations.create".to_owned(),
         };
         let url = format!("{url}/usher.organisation.v1.PermissionService/CheckPermission");
-        let allowed = CheckPermissionResponse { allowed: true };
+        let allowed = CheckPermissionResponse { allowed: true, ..Default::default() };
         checks.push(Load::new(url, Some(member.token()), &request, &allowed)?);
         let url = format!("http://{address}/grpc.health.v1.Health/Check");
         let serving = HealthCheckResponse { status: ServingStatus::Serving.into() };

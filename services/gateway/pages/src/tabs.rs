@@ -266,10 +266,8 @@ impl Tabs {
     pub async fn fetch(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Status> {
         let mut organisations = gateway.organisations(person.clone());
         let mut permissions = gateway.permissions(person.clone());
-        let own = ListSubjectPermissionsRequest {
-            subject_id: String::new(),
-            organisation_id: id.to_owned(),
-        };
+        let own =
+            ListSubjectPermissionsRequest { organisation_id: id.to_owned(), ..Default::default() };
         let (organisation, own) = tokio::try_join!(
             organisations.get_organisation(GetOrganisationRequest { id: id.to_owned() }),
             permissions.list_subject_permissions(own),
@@ -334,6 +332,14 @@ impl Tabs {
     /// Returns true if the person has the permission with this key, which may be one of a newer release.
     pub fn holds(&self, key: &str) -> bool {
         self.permissions.iter().any(|held| held.permission == key)
+    }
+
+    /// Returns true if a role with this permission is within the person's own. A customer's owner has the platform's
+    /// permissions for that comparison, although no list shows them.
+    pub fn covers(&self, key: &str) -> bool {
+        let is_of_platform =
+            Permission::AT_PLATFORM.iter().any(|permission| permission.as_str() == key);
+        self.holds(key) || is_of_platform && !self.is_platform && self.may(Permission::OwnersManage)
     }
 
     /// Refuses people without this permission (403), before they see a form that the service would refuse.

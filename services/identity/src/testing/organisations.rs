@@ -121,7 +121,7 @@ impl PermissionService for FakeOrganisations {
         if request.get_ref().permission == "applications.manage" {
             let organisation = &request.get_ref().organisation_id;
             let allowed = self.state().managed_organisations.contains(organisation);
-            return Ok(Response::new(CheckPermissionResponse { allowed }));
+            return Ok(Response::new(CheckPermissionResponse { allowed, ..Default::default() }));
         }
         assert_eq!(request.get_ref().organisation_id, Uuid::nil().to_string());
         let allowed = match request.get_ref().permission.as_str() {
@@ -130,7 +130,7 @@ impl PermissionService for FakeOrganisations {
             "operations.manage" | "owners.manage" | "sso.manage" => false,
             other => panic!("no use case needs {other}"),
         };
-        Ok(Response::new(CheckPermissionResponse { allowed }))
+        Ok(Response::new(CheckPermissionResponse { allowed, ..Default::default() }))
     }
 }
 

@@ -118,7 +118,7 @@ impl PermissionService for Peers {
     ) -> Result<Response<CheckPermissionResponse>, Status> {
         self.note(&request);
         let allowed = self.allows(request.into_inner());
-        Ok(Response::new(CheckPermissionResponse { allowed }))
+        Ok(Response::new(CheckPermissionResponse { allowed, ..Default::default() }))
     }
 
     async fn batch_check_permissions(
@@ -128,7 +128,7 @@ impl PermissionService for Peers {
         self.note(&request);
         let checks = request.into_inner().checks.into_iter();
         let allowed = checks.map(|check| self.allows(check)).collect();
-        Ok(Response::new(BatchCheckPermissionsResponse { allowed }))
+        Ok(Response::new(BatchCheckPermissionsResponse { allowed, ..Default::default() }))
     }
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod check_credentials;
 pub(crate) mod grant;
+mod inherited;
 mod invited;
 pub(crate) mod list;
 pub(crate) mod list_own;

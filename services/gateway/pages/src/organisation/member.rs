@@ -116,6 +116,7 @@ impl Member {
         let rights = ListSubjectPermissionsRequest {
             subject_id: user_id.clone(),
             organisation_id: organisation.clone(),
+            ..Default::default()
         };
         let all = ListRolesRequest { organisation_id: organisation.clone(), ..Default::default() };
         let (tabs, member, rights, roles) = tokio::try_join!(

@@ -278,11 +278,12 @@ answering!(RoleService as services {
 
 answering!(PermissionService as services {
     check_permission(CheckPermissionRequest) -> CheckPermissionResponse =
-        CheckPermissionResponse { allowed: !services.0.lock().unwrap().denies };
+        CheckPermissionResponse { allowed: !services.0.lock().unwrap().denies, ..Default::default() };
     batch_check_permissions(BatchCheckPermissionsRequest) -> BatchCheckPermissionsResponse =
-        BatchCheckPermissionsResponse { allowed: [[true; 2], [true; 2], [true; 2], [true, false]].concat() };
+        BatchCheckPermissionsResponse { allowed: [[true; 2], [true; 2], [true; 2], [true, false]].concat(), ..Default::default() };
     list_permitted_organisations(ListPermittedOrganisationsRequest)
         -> ListPermittedOrganisationsResponse = ListPermittedOrganisationsResponse {
+            is_unknown: false,
             organisation_ids: vec!["o1".to_owned()],
             next_page_token: next(),
         };

@@ -38,6 +38,7 @@ pub(super) fn to_access(offer: Model, now: Time) -> ApplicationAccess {
         invitation_diagnosis: 0,
         may_reissue: false,
         roles_from_groups: Vec::new(),
+        is_inherited: false,
         membership_diagnosis: 0,
         membership_diagnosis_time: None,
         time_zone: String::new(),

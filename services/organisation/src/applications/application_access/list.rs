@@ -11,7 +11,7 @@ use sea_orm::{
     sea_query::{Expr, SelectStatement},
 };
 
-use super::{invited, places};
+use super::{inherited::Inherited, invited, places};
 use crate::{
     Organisations,
     applications::{bookings::is_known_as_limited, is_removed},
@@ -36,8 +36,8 @@ use crate::{
 };
 
 /// Lists the members of an organisation who have access to an application, by name or as they joined.
-/// Filters: one user, a role, and words of a name or the beginning of an address. The list can include invited people, and
-/// those of the organisations below.
+/// Filters: one user, a role, and words of a name or the beginning of an address. The list can include invited people,
+/// those of the organisations below, and those who inherit access from above.
 ///
 /// Without an application, it lists the access of one user to all applications that the organisation can use.
 ///
@@ -59,6 +59,7 @@ pub(crate) async fn list(
         role,
         order_by,
         show_total,
+        include_inherited,
     } = request;
     let mut fields = Fields::default();
     let application = fields.read_optional("application_id", &application_id, parse_id);
@@ -66,8 +67,12 @@ pub(crate) async fn list(
     let keys = &["display_name"];
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
     let key = fields.read_optional("role", &role, RoleKey::parse).flatten();
-    let has_options =
-        include_invited || recursive || show_total || !role.is_empty() || !order_by.is_empty();
+    let has_options = include_invited
+        || include_inherited
+        || recursive
+        || show_total
+        || !role.is_empty()
+        || !order_by.is_empty();
     let user = fields.read_optional("user_id", &user_id, parse_id);
     if application_id.is_empty() && user_id.is_empty() {
         fields.reject("application_id", Malformed("an application, unless there is a user_id"));
@@ -114,11 +119,29 @@ pub(crate) async fn list(
         role = Some(found.ok_or(Error::Invalid(fields))?);
     }
     let may_diagnose = rights.allow(Permission::InvitationsRead);
-    let people =
-        People { call, application, organisation, recursive, user, role, query, may_diagnose };
+    let mut inherited = None;
+    if include_inherited && usable.is_some() {
+        let is_own = user.is_some_and(|user| call.is_about_caller(user));
+        let tiers = if is_own { i32::MAX } else { rights.reads_members_up_to() };
+        inherited = Some(Inherited::read(database, &application, organisation, tiers).await?);
+    }
+    let people = People {
+        call,
+        application,
+        organisation,
+        recursive,
+        inherited,
+        user,
+        role,
+        query,
+        may_diagnose,
+    };
     let mut answer = people.page(service, page, include_invited, service.clock.now()).await?;
     if call.is_person() {
         origins::add_to_access(database, &mut answer.access).await?;
+    }
+    if let Some(inherited) = &people.inherited {
+        answer.access.iter_mut().for_each(|access| inherited.mark(access));
     }
     if let Some(usable) = &usable {
         answer.may_have_access_from_above =
@@ -126,8 +149,13 @@ pub(crate) async fn list(
     }
     if show_total {
         let invited = include_invited.then(|| people.invited());
-        (answer.total_size, answer.people) =
-            people_count::of(database, Some(people.members()), invited, recursive).await?;
+        (answer.total_size, answer.people) = people_count::of(
+            database,
+            Some(people.members()),
+            invited,
+            recursive || include_inherited,
+        )
+        .await?;
     }
     if recursive {
         places::describe(database, &mut answer.access).await?;
@@ -143,6 +171,7 @@ struct People<'a> {
     application: application::Model,
     organisation: Uuid,
     recursive: bool,
+    inherited: Option<Inherited>,
     user: Option<Uuid>,
     role: Option<Role>,
     query: String,
@@ -262,16 +291,23 @@ impl People<'_> {
     }
 
     fn members(&self) -> Select<membership::Entity> {
+        let mut is_access_listed = self.is_listed(Access::OrganisationId);
+        let mut is_member_listed = self.is_listed(Membership::OrganisationId);
+        if let Some(inherited) = &self.inherited {
+            is_access_listed = is_access_listed.or(inherited.passes_down());
+            is_member_listed =
+                is_member_listed.or(Membership::OrganisationId.is_in(inherited.places.clone()));
+        }
         let with_access = application_access::Entity::find()
             .select_only()
             .columns([Access::SubjectId, Access::OrganisationId])
             .filter(Access::ApplicationId.eq(self.application.id))
-            .filter(self.is_listed(Access::OrganisationId))
+            .filter(is_access_listed)
             .apply_if(self.role.as_ref(), |rows, role| rows.filter(Access::RoleId.eq(role.id)));
         let key = [Membership::SubjectId, Membership::OrganisationId].map(Membership::into_expr);
         let query = Some(&self.query).filter(|it| !it.trim().is_empty());
         membership::Entity::find()
-            .filter(self.is_listed(Membership::OrganisationId))
+            .filter(is_member_listed)
             .filter(self.call.acts_at(Membership::OrganisationId))
             .filter(Expr::tuple(key).in_subquery(with_access.into_query()))
             .apply_if(self.user, |rows, user| rows.filter(Membership::SubjectId.eq(user)))

@@ -6,7 +6,7 @@
 use kernel::AuditAction;
 
 use super::{
-    Denied, Rights,
+    Denied, HeldRole, Rights,
     archived_read_only::{WHEN_ARCHIVED, takes_away},
 };
 use crate::domain::permission::{Permission, Permissions};
@@ -53,7 +53,11 @@ impl Rights {
 
     /// Returns the answer to a permission check, which does not know the action.
     pub(crate) fn pass_check(&self, permission: Permission) -> bool {
+        let is_at_platform =
+            |held: &HeldRole| held.distance >= self.depth && held.permissions.contains(permission);
         self.allow(permission)
+            && (!Permission::AT_PLATFORM.contains(&permission)
+                || self.held.iter().any(is_at_platform))
             && (!self.suspended || keeps(permission, self.allow_from(self.depth, permission)))
     }
 

@@ -1,7 +1,12 @@
+use std::collections::BTreeSet;
+
 use api::organisation::v1::{BatchCheckPermissionsRequest, BatchCheckPermissionsResponse};
 use kernel::{Fields, Malformed};
 
-use super::question::{Question, application_permissions};
+use super::{
+    question::{Question, application_permissions},
+    unknown,
+};
 use crate::{Organisations, entity::membership, error::Error, foundation::call::Call};
 
 /// Permission checks in one batch.
@@ -10,7 +15,7 @@ const MAX_CHECKS: usize = 100;
 /// Makes up to 100 permission checks at once. The answers are in the order of the checks.
 ///
 /// Each answer is the same as that of a single check. One query answers all of them, and a second one those about
-/// applications' permissions.
+/// applications' permissions. If it denies one of these, a third finds out whether any role has it.
 ///
 /// Everybody can ask about themselves. Asking about others needs `members.read` at each of those organisations, or the
 /// scope `permissions.check`.
@@ -50,5 +55,17 @@ pub(crate) async fn batch_check(
     let granted = application_permissions(database, &questions, now).await?;
     let decide =
         |it: &Question| it.decide(call, &bounds, rights_of(it.subject, it.organisation), &granted);
-    Ok(BatchCheckPermissionsResponse { allowed: questions.iter().map(decide).collect() })
+    let allowed = Vec::from_iter(questions.iter().map(decide));
+    let denied = questions.iter().zip(&allowed).filter(|(_, is_allowed)| !**is_allowed);
+    let denied =
+        Vec::from_iter(denied.filter_map(|(question, _)| question.permission.of_application()));
+    let unknown = unknown::among(database, call, denied, now).await?;
+    let named = checks.into_iter().zip(&questions).filter(|(_, question)| {
+        question.permission.of_application().is_some_and(|permission| unknown.contains(&permission))
+    });
+    let unknown_permissions = BTreeSet::from_iter(named.map(|(check, _)| check.permission));
+    Ok(BatchCheckPermissionsResponse {
+        allowed,
+        unknown_permissions: unknown_permissions.into_iter().collect(),
+    })
 }

@@ -3,7 +3,10 @@ use db::DbErr;
 use kernel::Uuid;
 use service::batch::{Batched, with_half_deadline};
 
-use super::question::{AnyPermission, Question, application_permissions};
+use super::{
+    question::{AnyPermission, Question, application_permissions},
+    unknown,
+};
 use crate::{
     Organisations, domain::rights::Rights, entity::membership, error::Error, foundation::call::Call,
 };
@@ -39,7 +42,14 @@ pub(crate) async fn check(
             question.decide(call, &bounds, Rights::default(), &Box::pin(query).await?)
         }
     };
-    Ok(CheckPermissionResponse { allowed })
+    let is_unknown = match question.permission.of_application().filter(|_| !allowed) {
+        None => false,
+        denied => {
+            let query = unknown::among(service.database.read(), call, denied, service.clock.now());
+            !Box::pin(query).await?.is_empty()
+        }
+    };
+    Ok(CheckPermissionResponse { allowed, is_unknown })
 }
 
 /// A lookup of a subject's rights at an organisation. One query serves all that wait.

@@ -4,22 +4,20 @@ use api::organisation::v1::{
 };
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::{
-    EntityTrait as _, FromQueryResult, Iterable as _, QueryFilter as _, QueryOrder as _,
-    QuerySelect as _,
-};
+use sea_orm::{EntityTrait as _, QueryFilter as _};
 
 use super::{
+    application_roles,
     held_roles::{Row, at_or_above, below, deciding_role, visible_tiers},
     question::{AnyPermission, Question},
+    unknown,
 };
 use crate::{
     Organisations,
     domain::permission::Permission,
     entity::{
-        ancestor,
         application_access::{self, AccessKey},
-        applies_below, membership, organisation, role,
+        applies_below, membership,
     },
     error::Error,
     foundation::call::Call,
@@ -49,7 +47,10 @@ pub(crate) async fn explain(
             let access = (subject, organisation, application);
             let (grounds, missing) = application_role(database, access, &key, sees, now).await?;
             let allowed = missing == Missing::Unspecified;
-            return Ok(ExplainPermissionResponse { allowed, grounds, missing: missing.into() });
+            let denied = (!allowed).then_some((application, key.as_str()));
+            let is_unknown = !unknown::among(database, call, denied, now).await?.is_empty();
+            let missing = missing.into();
+            return Ok(ExplainPermissionResponse { allowed, grounds, missing, is_unknown });
         }
     };
     let rows = at_or_above(database, subject, organisation).await?;
@@ -58,7 +59,7 @@ pub(crate) async fn explain(
         return Ok(ExplainPermissionResponse {
             allowed: true,
             grounds: Some(grounds),
-            missing: Missing::Unspecified.into(),
+            ..Default::default()
         });
     }
     let visible: Vec<_> = rows.iter().filter(|row| row.distance <= sees).collect();
@@ -69,7 +70,12 @@ pub(crate) async fn explain(
                 .await?
         }
     };
-    Ok(ExplainPermissionResponse { allowed: false, grounds, missing: missing.into() })
+    Ok(ExplainPermissionResponse {
+        allowed: false,
+        grounds,
+        missing: missing.into(),
+        is_unknown: false,
+    })
 }
 
 /// Returns the role of an application that gives one of its permissions, or comes closest, and what is missing.
@@ -84,19 +90,7 @@ async fn application_role(
 ) -> Result<(Option<Grounds>, Missing), DbErr> {
     let (subject, organisation, application) = access;
     let whose = application_access::is_of(subject, application);
-    let roles: Vec<ApplicationRole> =
-        applies_below::roles_at(connection, organisation, whose.clone())
-            .select_only()
-            .columns(membership::Column::iter())
-            .column(ancestor::Column::Distance)
-            .columns([role::Column::Key, role::Column::ApplicationPermissions])
-            .column(organisation::Column::ArchivedBy)
-            .column(organisation::Column::IsSuspended)
-            .order_by_asc(ancestor::Column::Distance)
-            .order_by_asc(role::Column::FoldedKey)
-            .into_model()
-            .all(connection)
-            .await?;
+    let roles = application_roles::read(connection, access).await?;
     if let Some(role) = roles.iter().find(|it| it.missing(key, now) == Missing::Unspecified) {
         let grounds = if role.distance <= sees { role.grounds() } else { Grounds::default() };
         return Ok((Some(grounds), Missing::Unspecified));
@@ -110,39 +104,6 @@ async fn application_role(
     let from_above = applies_below::sources_above(organisation, sees).filter(whose);
     let is_member = member.is_some() || from_above.one(connection).await?.is_some();
     Ok((None, if is_member { Missing::Access } else { Missing::Membership }))
-}
-
-/// A role of an application that reaches the organisation in question.
-#[derive(FromQueryResult)]
-struct ApplicationRole {
-    #[sea_orm(nested)]
-    holder: membership::Model,
-    distance: i32,
-    key: String,
-    application_permissions: String,
-    archived_by: Option<Uuid>,
-    is_suspended: bool,
-}
-
-impl ApplicationRole {
-    fn missing(&self, permission: &str, now: Time) -> Missing {
-        if !self.application_permissions.split_whitespace().any(|it| it == permission) {
-            return Missing::Permission;
-        }
-        match self.holder.state_at(now) {
-            MembershipState::Active if self.archived_by.is_some() => Missing::Archived,
-            MembershipState::Active if self.is_suspended => Missing::OrganisationSuspended,
-            MembershipState::Active => Missing::Unspecified,
-            MembershipState::NotYetValid => Missing::NotYetValid,
-            MembershipState::Expired => Missing::Expired,
-            _ => Missing::Suspended,
-        }
-    }
-
-    fn grounds(&self) -> Grounds {
-        let organisation_id = self.holder.organisation_id.to_string();
-        Grounds { organisation_id, distance: self.distance, role: self.key.clone() }
-    }
 }
 
 /// Returns a role that has the permission, and the reason why it does not give it.

@@ -74,9 +74,12 @@ pub(super) struct Row {
 
 impl Row {
     pub fn permissions(&self) -> Permissions {
-        let permissions = role::permissions_of(self.role_id, self.permissions);
-        let user_permissions = Permissions::from_bits(self.user_permissions.unwrap_or_default());
-        BuiltIn::with_users(self.role_id, permissions, user_permissions)
+        effective_permissions(
+            self.organisation_id,
+            self.role_id,
+            self.permissions,
+            self.user_permissions,
+        )
     }
 
     pub fn state_at(&self, now: Time) -> MembershipState {
@@ -92,6 +95,22 @@ impl Row {
             role: self.key.clone(),
         }
     }
+}
+
+/// Returns the permissions that a role gives a holder at an organisation, from its bits and those of the root's `user`.
+///
+/// A customer's `owner` has the platform's permissions only for the grant ceiling, so they are left out.
+pub(super) fn effective_permissions(
+    held_at: Uuid,
+    role: Uuid,
+    bits: i64,
+    user_bits: Option<i64>,
+) -> Permissions {
+    let own = role::permissions_of(role, bits);
+    let of_user = Permissions::from_bits(user_bits.unwrap_or_default());
+    let anywhere =
+        BuiltIn::with_users(role, own, of_user).without(Permissions::of(Permission::AT_PLATFORM));
+    if held_at == organisation::PLATFORM { anywhere.union(own) } else { anywhere }
 }
 
 /// Returns the subject's roles at an organisation and above it, the nearest first.

@@ -11,11 +11,11 @@ use sea_orm::{
     sea_query::{Alias, Expr, Query},
 };
 
-use super::question::AnyPermission;
+use super::{held_roles::effective_permissions, question::AnyPermission, unknown};
 use crate::{
     Organisations,
     domain::{
-        permission::{Permission, Permissions},
+        permission::Permission,
         rights::{archived_read_only::WHEN_ARCHIVED, suspended_root},
         role::BuiltIn,
     },
@@ -66,7 +66,9 @@ pub(crate) async fn list_permitted(
         AnyPermission::Usher(permission) => permission,
         AnyPermission::Application(application, key) => {
             let ids = with_access(database, subject, application, &key, &page, now).await?;
-            return Ok(respond(&page, ids));
+            let denied = ids.is_empty().then_some((application, key.as_str()));
+            let is_unknown = !unknown::among(database, call, denied, now).await?.is_empty();
+            return Ok(ListPermittedOrganisationsResponse { is_unknown, ..respond(&page, ids) });
         }
     };
     let given = given(database, subject, permission, now).await?;
@@ -97,6 +99,7 @@ fn respond(page: &PageRequest, ids: Vec<Uuid>) -> ListPermittedOrganisationsResp
     ListPermittedOrganisationsResponse {
         organisation_ids: page.rows.iter().map(Uuid::to_string).collect(),
         next_page_token: page.next_page_token,
+        is_unknown: false,
     }
 }
 
@@ -204,9 +207,9 @@ async fn ancestry(
 /// them.
 fn highest(given: &[GivenRole], above: &[ancestor::Model], permission: Permission) -> Vec<Uuid> {
     let has = |given: &&GivenRole| {
-        let own = role::permissions_of(given.role_id, given.permissions);
-        let user_permissions = Permissions::from_bits(given.user_permissions.unwrap_or_default());
-        BuiltIn::with_users(given.role_id, own, user_permissions).contains(permission)
+        let GivenRole { organisation_id, role_id, permissions, user_permissions } = **given;
+        effective_permissions(organisation_id, role_id, permissions, user_permissions)
+            .contains(permission)
     };
     let mut nodes: HashSet<_> =
         given.iter().filter(has).map(|given| given.organisation_id).collect();

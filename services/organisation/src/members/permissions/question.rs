@@ -4,7 +4,9 @@ use std::collections::HashSet;
 
 use api::organisation::v1::CheckPermissionRequest;
 use db::DbErr;
-use kernel::{Fields, Malformed, Time, Uuid, parse_application_permission, parse_id};
+use kernel::{
+    Fields, Malformed, Time, Uuid, parse_application_permission, parse_client_id, parse_id,
+};
 
 use super::SCOPE;
 use crate::{
@@ -38,9 +40,17 @@ impl AnyPermission {
             );
             return Permission::parse(text).map(Self::Usher).map_err(|_| expected);
         };
-        let application = parse_id(application)
-            .map_err(|_| Malformed("the ID of an application before the colon"))?;
+        let application = parse_client_id(application)
+            .map_err(|_| Malformed("the ID or the client ID of an application before the colon"))?;
         Ok(Self::Application(application, parse_application_permission(key)?.to_owned()))
+    }
+
+    /// Returns the application and the key, unless it is a permission of Usher.
+    pub(super) fn of_application(&self) -> Option<(Uuid, &str)> {
+        match self {
+            Self::Application(application, key) => Some((*application, key)),
+            Self::Usher(_) => None,
+        }
     }
 }
 
@@ -120,9 +130,8 @@ pub(super) async fn application_permissions(
     questions: &[Question],
     now: Time,
 ) -> Result<ApplicationPermissions, DbErr> {
-    let keys = questions.iter().filter_map(|it| match it.permission {
-        AnyPermission::Application(id, _) => Some((it.subject, it.organisation, id)),
-        AnyPermission::Usher(_) => None,
+    let keys = questions.iter().filter_map(|question| {
+        Some((question.subject, question.organisation, question.permission.of_application()?.0))
     });
     let mut granted = HashSet::new();
     for (access, keys) in applies_below::permissions(connection, keys.collect(), now).await? {

@@ -293,6 +293,7 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(test_infra: Te
         let request = ListSubjectPermissionsRequest {
             subject_id: of.to_owned(),
             organisation_id: at.to_owned(),
+            ..Default::default()
         };
         let answer = by.permissions().list_subject_permissions(request).await;
         answer.map(|answer| answer.into_inner().permissions)

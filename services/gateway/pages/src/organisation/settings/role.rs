@@ -27,10 +27,6 @@ use crate::{
     rights::{list_roles, permission_in_words, role_in_words, role_name},
 };
 
-/// The permissions that have an effect only at the platform.
-const AT_PLATFORM: &[Permission] =
-    &[Permission::OperationsManage, Permission::UsersManage, Permission::UsersSupport];
-
 /// The page of one role, or of a new one.
 #[derive(Template)]
 #[template(path = "organisation/settings/role.html")]
@@ -103,7 +99,7 @@ impl RolePage {
     fn groups(&self) -> Vec<Group> {
         let mut groups = Vec::<Group>::new();
         let has_effect = |key: &&String| {
-            self.tabs.is_platform || AT_PLATFORM.iter().all(|it| it.as_str() != *key)
+            self.tabs.is_platform || Permission::AT_PLATFORM.iter().all(|it| it.as_str() != *key)
         };
         let offered: Vec<&String> = match self.tabs.is_active() {
             true => self.tabs.permissions.iter().map(|held| &held.permission).collect(),

@@ -38,7 +38,7 @@ impl Roles {
         }
         // A suspension hides some of an owner's permissions, but they can still remove those from a role.
         let is_suspended_owner = !self.tabs.is_active() && self.tabs.may(Permission::OwnersManage);
-        let may_give = is_suspended_owner || role.permissions.iter().all(|it| self.tabs.holds(it));
+        let may_give = is_suspended_owner || role.permissions.iter().all(|it| self.tabs.covers(it));
         match (may_give && self.tabs.may(Permission::RolesManage), role.built_in) {
             (false, _) => None,
             (true, false) => Some(role.id.clone()),

@@ -49,8 +49,11 @@ async fn reading_members_is_enough_to_check_them_there(test_infra: TestInfra) {
         assert_eq!(metadata(refused.clone(), "permission").unwrap(), "members.read");
         assert!(refused.unwrap_err().message().contains("permissions.check"));
     }
-    let request =
-        ListSubjectPermissionsRequest { subject_id: ada.id.to_string(), organisation_id: root };
+    let request = ListSubjectPermissionsRequest {
+        subject_id: ada.id.to_string(),
+        organisation_id: root,
+        ..Default::default()
+    };
     let refused = portal.permissions().list_subject_permissions(request).await;
     assert_eq!(metadata(refused, "scope").unwrap(), "permissions.check");
 }
