@@ -42,6 +42,7 @@ pub use server::http_middleware::HttpMiddleware;
 pub use server::in_process::InProcess;
 pub use server::management::Management;
 pub use server::module::{Check, Consumer, Drain, Module, SessionCheck};
+pub use server::reflection::is_internal_rpc;
 pub use server::run::{Listeners, run, stop_on_signal};
 pub use server::status::{internal, invalid, refusal, unavailable};
 pub use settings::{

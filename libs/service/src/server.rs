@@ -7,6 +7,7 @@ pub(crate) mod in_process;
 pub(crate) mod incoming;
 pub(crate) mod management;
 pub(crate) mod module;
+pub(crate) mod reflection;
 mod rpcs;
 pub(crate) mod run;
 mod second_process;

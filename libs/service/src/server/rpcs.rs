@@ -46,7 +46,7 @@ macro_rules! rpcs {
         /// The paths of the RPCs that need no access token.
         pub(crate) const PUBLIC: &[&str] = &[$($($($crate::rpcs!(@$public $service::$method),)?)+)+];
 
-        /// Returns the gRPC services. `limit` is the size of the largest request, in bytes.
+        /// Returns the gRPC services. `limit` is the size of the largest request, in bytes, after decompression.
         pub(crate) fn routes(
             state: impl Into<std::sync::Arc<$state>>,
             limit: usize,
@@ -54,6 +54,7 @@ macro_rules! rpcs {
             let state = state.into();
             tonic::service::Routes::default()$(.add_service(
                 api::rpcs::$service::Server::from_arc(state.clone())
+                    .accept_compressed(tonic::codec::CompressionEncoding::Gzip)
                     .max_decoding_message_size(limit$(.max($bytes))?),
             ))+
         }

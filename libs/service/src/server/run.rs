@@ -1,10 +1,6 @@
 //! The main loop, which runs the servers, consumers, timers and relays of all modules, and their graceful shutdown.
 
-use std::{
-    net::SocketAddr,
-    sync::{Arc, LazyLock},
-    time::Duration,
-};
+use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
 use api::operations::v1::{
@@ -17,7 +13,7 @@ use db::{Database, DatabaseUrl, attempts, event_log, idempotency, inbox};
 use futures::future::BoxFuture;
 use tokio::{net::TcpListener, task::JoinSet};
 use tokio_util::sync::CancellationToken;
-use tonic::{service::Routes, transport::Server};
+use tonic::{codec::CompressionEncoding::Gzip, service::Routes, transport::Server};
 use tower::{ServiceExt as _, service_fn};
 
 use crate::{
@@ -35,6 +31,7 @@ use crate::{
     server::incoming::accept_connections,
     server::management::{self, Management, Readiness},
     server::module::counting_dead_letters,
+    server::reflection::REFLECTION,
     server::second_process,
     server::startup_checks::StartupChecks,
     telemetry::dependency_metrics::{self, DependencyMetrics},
@@ -153,9 +150,12 @@ async fn run_modules(
                 let missed = MissedEventServiceServer::new(missed);
                 let outbox = Outbox { service: name, database, clock, peers };
                 let bytes = infra.settings.message_bytes;
-                routes = routes.add_service(outbox.server().max_decoding_message_size(bytes));
+                routes = routes.add_service(
+                    outbox.server().accept_compressed(Gzip).max_decoding_message_size(bytes),
+                );
                 routes = routes.add_service(log.max_decoding_message_size(bytes));
-                routes = routes.add_service(missed.max_decoding_message_size(bytes));
+                routes = routes
+                    .add_service(missed.accept_compressed(Gzip).max_decoding_message_size(bytes));
             }
             let (identity, instruments) = (infra.peers(name)?, Instruments::new());
             let state = GrpcMiddleware {
@@ -313,25 +313,6 @@ fn checks(module: &Module, bus: &Bus) -> Vec<(&'static str, Check)> {
     checks.into_iter().map(|check| (module.name, check)).collect()
 }
 
-/// The gRPC reflection service for all services. It is prepared at its first call, because that would take a
-/// tenth of the start time of a service.
-static REFLECTION: LazyLock<Routes> = LazyLock::new(|| {
-    let builder = || {
-        tonic_reflection::server::Builder::configure()
-            .register_encoded_file_descriptor_set(api::DESCRIPTORS)
-            // No proto of ours imports the details of errors. Without their types, tools print them in base64.
-            .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
-            .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
-    };
-    // Python's client speaks only v1alpha.
-    match (builder().build_v1(), builder().build_v1alpha()) {
-        (Ok(v1), Ok(v1alpha)) => Routes::new(v1).add_service(v1alpha),
-        (Err(error), _) | (_, Err(error)) => {
-            unreachable!("the descriptors are compiled in: {error}")
-        }
-    }
-});
-
 async fn serve_grpc(
     routes: Routes,
     state: GrpcMiddleware,
@@ -346,7 +327,7 @@ async fn serve_grpc(
     let reflection =
         service_fn(|request: axum::extract::Request| REFLECTION.clone().oneshot(request));
     let guarded = routes
-        .add_service(health)
+        .add_service(health.accept_compressed(Gzip))
         .into_axum_router()
         .route_service("/grpc.reflection.v1.ServerReflection/{*rest}", reflection)
         .route_service("/grpc.reflection.v1alpha.ServerReflection/{*rest}", reflection)
@@ -401,29 +382,9 @@ mod tests {
     use tokio::time::Instant;
     use tonic::Request;
     use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
-    use tonic_reflection::pb::v1::{
-        ServerReflectionRequest, server_reflection_client::ServerReflectionClient,
-        server_reflection_request::MessageRequest,
-    };
 
     use super::*;
     use crate::{Auth, peers};
-
-    /// A tool such as `grpcurl` asks for the type of each detail, and for the files that its file imports.
-    #[tokio::test]
-    async fn reflection_describes_the_details_of_errors() {
-        let mut client = ServerReflectionClient::new(REFLECTION.clone());
-        let details = ["google.rpc.ErrorInfo", "google.rpc.BadRequest", "google.rpc.RetryInfo"];
-        let symbols = details.map(|name| MessageRequest::FileContainingSymbol(name.to_owned()));
-        let import = MessageRequest::FileByFilename("google/protobuf/duration.proto".to_owned());
-        for question in symbols.into_iter().chain([import]) {
-            let message_request = Some(question.clone());
-            let request = ServerReflectionRequest { host: String::new(), message_request };
-            let answers = client.server_reflection_info(futures::stream::iter([request])).await;
-            let answer = answers.unwrap().into_inner().message().await;
-            assert!(matches!(answer, Ok(Some(_))), "{question:?}: {answer:?}");
-        }
-    }
 
     /// Every call of eight clients without a pause succeeds, while each connection is replaced 30 times.
     ///

@@ -1,25 +1,13 @@
 //! The gRPC reference, which is generated from the comments in the protos.
 
-use std::{collections::BTreeSet, fmt::Write as _, sync::LazyLock};
+use std::{collections::BTreeSet, fmt::Write as _};
 
 use api::descriptors::{POOL, own_message};
 use prost_reflect::{FileDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor};
-use regex::Regex;
+use service::is_internal_rpc;
 use testkit::docs::assert_generated;
 
-use super::{
-    GENERATED,
-    reference::{comment, one_line},
-};
-
-/// The sentence that reserves an RPC, or a whole service, for a part of Usher.
-static OWN_CALLER: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new("Only (the [a-z]+ service|that service|Usher's own services|the gateway) (may call|calls) it").unwrap()
-});
-
-/// The sentence that names a scope without an alternative.
-static ONLY_SCOPE: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r"Needs the scope `([^`]+)`(\.|, which)").unwrap());
+use super::{GENERATED, reference::comment};
 
 /// The calls that most platform services need, with what each is for.
 const COMMON: [(&str, &str); 10] = [
@@ -42,19 +30,14 @@ fn the_grpc_reference_is_current() {
     services.sort_by(|a, b| a.full_name().cmp(b.full_name()));
     let mut contents = String::new();
     let mut platform = String::new();
-    let mut internal = String::new();
     for service in &services {
         let name = service.name();
         let about = markdown(&service.parent_file(), service.path());
-        let (reserved, open): (Vec<_>, Vec<_>) = service.methods().partition(is_internal);
+        let open = Vec::from_iter(service.methods().filter(|rpc| !is_internal_rpc(rpc)));
         if !open.is_empty() {
             let anchor = name.to_lowercase();
             writeln!(contents, "| [{name}](#{anchor}) | `{}` |", service.package_name()).unwrap();
-            platform.push_str(&section(name, service, &about, &open));
-        }
-        if !reserved.is_empty() {
-            let about = if open.is_empty() { about.as_str() } else { "Its other RPCs are above." };
-            internal.push_str(&section(&format!("{name} (internal)"), service, about, &reserved));
+            platform.push_str(&section(service, &about, &open));
         }
     }
     let mut common = String::new();
@@ -63,44 +46,26 @@ fn the_grpc_reference_is_current() {
         writeln!(common, "| {task} | [`{name}`](#{}) |", name.to_lowercase()).unwrap();
     }
     for name in ["GetClient", "ClaimDelivery", "GetInvitationMail", "CreateGroup", "PurgeAccount"] {
-        assert!(internal.contains(&format!("#### {name}\n")), "{name} is internal");
+        assert!(!platform.contains(&format!("#### {name}\n")), "{name} is internal");
     }
     let page = format!(
         "# gRPC reference\n\n{GENERATED}\n\n\
          [Call the API](../integrate/api.md) explains tokens, errors, retries and pagination. The name of a message \
-         links to its proto file, where comments describe the fields. [Internal RPCs](#internal-rpcs) come last.\n\n\
+         links to its proto file, where comments describe the fields. The protos also have RPCs with which Usher's own \
+         processes call each other. Neither this page nor reflection lists those.\n\n\
          The identity, organisation and notification services each serve the package of their name. They also serve \
-         their part of `usher.operations.v1`, `grpc.health.v1`, and reflection (`v1` and `v1alpha`).\n\n\
+         their part of `usher.operations.v1`, `grpc.health.v1`, and reflection (`v1` and `v1alpha`). Requests can be \
+         compressed with gzip.\n\n\
          ## Common calls\n\n| Task | RPC |\n|---|---|\n{common}\n\
          ## RPCs for platform services\n\n\
-         | Service | Package |\n|---|---|\n{contents}{platform}\n\
-         ## Internal RPCs\n\n\
-         Usher's own processes call each other with these RPCs. Your services do not need them.\n{internal}"
+         | Service | Package |\n|---|---|\n{contents}{platform}"
     );
     assert_generated("reference/grpc.md", &page);
 }
 
-/// Returns true if the comments name a part of Usher as the only caller, or a scope that only Usher needs.
-fn is_internal(rpc: &MethodDescriptor) -> bool {
-    let file = rpc.parent_file();
-    let comments = [comment(&file, rpc.parent_service().path()), comment(&file, rpc.path())];
-    let text = one_line(&comments.concat());
-    OWN_CALLER.is_match(&text) || ONLY_SCOPE.captures(&text).is_some_and(|it| is_own_scope(&it[1]))
-}
-
-/// Returns true for the mailer's scopes, and for those that no service account can be given.
-fn is_own_scope(scope: &str) -> bool {
-    matches!(scope.split_once('.'), Some(("deliveries", "write") | (_, "mail")))
-        || !kernel::SCOPES.contains(&scope)
-}
-
-fn section(
-    title: &str,
-    service: &ServiceDescriptor,
-    about: &str,
-    rpcs: &[MethodDescriptor],
-) -> String {
+fn section(service: &ServiceDescriptor, about: &str, rpcs: &[MethodDescriptor]) -> String {
     let file = service.parent_file();
+    let title = service.name();
     let mut text = format!("\n### {title}\n\n{}\n\n{about}\n", link(service.full_name(), &file));
     for rpc in rpcs {
         let name = rpc.name();
