@@ -95,6 +95,10 @@ pub(crate) async fn decide(
     }
 }
 
+/// Internal: time in which a further poll counts as the same one. Go's x/oauth2 repeats each refused request at once,
+/// with its client ID in the other place.
+const REPEATED_POLL_TIME: Duration = Duration::seconds(2);
+
 /// Notes that the client asks for its tokens, and returns the state of its device login.
 pub(crate) async fn poll(
     identity: &Identity,
@@ -102,13 +106,14 @@ pub(crate) async fn poll(
 ) -> Result<DeviceLoginState, Error> {
     let now = identity.clock.now();
     // An answer can take longer than the one before it, so the client may seem to be a second early.
-    let is_early =
-        login.polled_at.is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1));
+    let early = login.polled_at.filter(|at| now < *at + MIN_POLL_INTERVAL - Duration::seconds(1));
+    let is_repeated = early.is_some_and(|at| now < at + REPEATED_POLL_TIME);
     Ok(match login.session_id {
         _ if login.expires_at <= now => DeviceLoginState::Expired,
         Some(_) if login.is_approved => DeviceLoginState::Approved,
         Some(_) => DeviceLoginState::Denied,
-        None if is_early => DeviceLoginState::SlowDown,
+        None if is_repeated => DeviceLoginState::Pending,
+        None if early.is_some() => DeviceLoginState::SlowDown,
         None => {
             device_login::set_polled(&identity.database, login.id, now).await?;
             DeviceLoginState::Pending

@@ -53,8 +53,10 @@ async fn a_client_signs_a_person_in_without_a_password(test_infra: TestInfra) {
     let login = start(&fixture).await;
     assert!(login.verification_url.ends_with("/device"), "{}", login.verification_url);
     assert_eq!(finish(&fixture, &login).await.state(), DeviceLoginState::Pending);
+    assert_eq!(finish(&fixture, &login).await.state(), DeviceLoginState::Pending);
+    fixture.pass(Duration::seconds(3));
     assert_eq!(finish(&fixture, &login).await.state(), DeviceLoginState::SlowDown);
-    fixture.pass(Duration::seconds(5));
+    fixture.pass(Duration::seconds(2));
     assert_eq!(finish(&fixture, &login).await.state(), DeviceLoginState::Pending);
 
     let browser = browser(&fixture).await;

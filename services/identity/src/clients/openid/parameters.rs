@@ -70,10 +70,8 @@ impl Parameters {
         client: &Client,
         is_device_grant: bool,
     ) -> Result<Result<Self, AuthorisationError>, Error> {
-        // PKCE protects a code on its way through the browser. The device grant sends no code that way.
-        let needs_pkce = client.application.public && !is_device_grant;
         if !client.lists_apis() {
-            return Ok(Self::parse(request, client, needs_pkce, Vec::new(), Vec::new()));
+            return Ok(Self::parse(request, client, is_device_grant, Vec::new(), Vec::new()));
         }
         let names = Vec::from_iter(
             request.resources.iter().map(String::as_str).filter(|name| !name.is_empty()),
@@ -83,20 +81,24 @@ impl Parameters {
         };
         // An unknown permission counts too. If a typo were ignored, the tokens could have all permissions.
         let permissions = permissions(&request.scope);
-        Ok(Self::parse(request, client, needs_pkce, apis, permissions))
+        Ok(Self::parse(request, client, is_device_grant, apis, permissions))
     }
 
     /// Does the checks that need no lookup. [`Self::read`] has already found the requested `apis` and `permissions`.
     fn parse(
         request: AuthoriseRequest,
         client: &Client,
-        needs_pkce: bool,
+        is_device_grant: bool,
         apis: Vec<Target>,
         permissions: Vec<String>,
     ) -> Result<Self, AuthorisationError> {
         let application = &client.application;
         let allowed = &application.scopes;
-        if let Some((error, description)) = find_violation(&request, needs_pkce, !apis.is_empty()) {
+        // PKCE protects a code on its way through the browser. The device grant sends no code that way.
+        let needs_pkce = application.public && !is_device_grant;
+        // Libraries for the device grant are often plain OAuth clients, which want no ID token.
+        let needs_openid = apis.is_empty() && !is_device_grant;
+        if let Some((error, description)) = find_violation(&request, needs_pkce, needs_openid) {
             return Err(refusal(error, description));
         }
         let AuthoriseRequest {
@@ -187,7 +189,7 @@ impl Parameters {
 fn find_violation(
     request: &AuthoriseRequest,
     needs_pkce: bool,
-    names_api: bool,
+    needs_openid: bool,
 ) -> Option<(&'static str, &'static str)> {
     let AuthoriseRequest { response_type, nonce, .. } = request;
     let pkce_violation = pkce::find_violation(request, needs_pkce);
@@ -205,7 +207,7 @@ fn find_violation(
         (response_type.is_empty(), invalid, "response_type is missing"),
         (response_type != "code", "unsupported_response_type", "response_type must be code"),
         (
-            !names_api && !has(&request.scope, OPENID),
+            needs_openid && !has(&request.scope, OPENID),
             "invalid_scope",
             "the scope openid is missing",
         ),
