@@ -152,6 +152,14 @@ impl identity::v1::User {
     }
 }
 
+impl organisation::v1::Application {
+    /// Returns true if people can be invited to the application, because there is a way to sign in.
+    #[must_use]
+    pub fn takes_invitees(&self) -> bool {
+        !self.redirect_urls.is_empty() || self.device_grant || self.is_used_through_clients
+    }
+}
+
 /// The field in a `UserChanged` with which a root's own directory reports a leaver whose account it has not bound.
 pub const ROOT_LEAVER: &str = "root_leaver";
 

@@ -244,7 +244,9 @@ pub(crate) enum Error {
     ApplicationNotFound,
     #[error("this person has no access to the application")]
     AccessNotFound,
-    #[error("the application has no redirect URL")]
+    #[error(
+        "the application has no redirect URL, no device grant, and no client with access_from_api"
+    )]
     ApplicationWithoutRedirect,
     #[error("a public application has no client secret")]
     ApplicationPublic,

@@ -4,7 +4,7 @@ use kernel::{Fields, parse_id};
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::role,
+    entity::{application, role},
     error::Error,
     foundation::{application_lookup, call::Call, resource_keys::protection},
 };
@@ -23,7 +23,9 @@ pub(crate) async fn get(
     let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
     let found = found.for_reader(rights.allow_from(0, Permission::ApplicationsManage));
     let default = role::by_id(database, [found.default_role_id]).await?.to_string();
+    let listed = application::used_through_clients(database, &[&found]).await?;
     let mut application = found.into_proto(default, now);
+    application.is_used_through_clients = listed.contains(&id);
     let manage = Permission::ApplicationsManage;
     application.removal_reserved = rights.allow(manage)
         && protection::refuses(database, call, protection::of(id), manage, now).await?;

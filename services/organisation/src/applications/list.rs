@@ -1,6 +1,8 @@
 mod search;
 
-use api::organisation::v1::{ApplicationOffer, ListApplicationsRequest, ListApplicationsResponse};
+use api::organisation::v1::{
+    Application, ApplicationOffer, ListApplicationsRequest, ListApplicationsResponse,
+};
 use db::PageRequest;
 use kernel::{Fields, parse_id, search_terms};
 
@@ -51,6 +53,8 @@ pub(crate) async fn list(
     let page = page.cut(rows.all(planned).await?, |row| row.application.id);
     let defaults = page.rows.iter().map(|row| row.application.default_role_id);
     let defaults = role::by_id(database, defaults).await?;
+    let applications = Vec::from_iter(page.rows.iter().map(|row| &row.application));
+    let listed = application::used_through_clients(database, &applications).await?;
     let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
     let mut response =
         ListApplicationsResponse { next_page_token: page.next_page_token, ..Default::default() };
@@ -74,7 +78,9 @@ pub(crate) async fn list(
         });
         let key = default.map(|it| it.key.clone()).unwrap_or_default();
         let is_manager = rights.allow_from(row.distance, Permission::ApplicationsManage);
-        response.applications.push(row.application.for_reader(is_manager).into_proto(key, now));
+        let is_used_through_clients = listed.contains(&row.application.id);
+        let application = row.application.for_reader(is_manager).into_proto(key, now);
+        response.applications.push(Application { is_used_through_clients, ..application });
     }
     Ok(response)
 }

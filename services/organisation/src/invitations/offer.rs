@@ -312,17 +312,15 @@ impl Offer {
         role::find(connection, role::of_application(application.id), field, &keys).await
     }
 
-    /// Checks the URLs of the application: it must have a redirect URL, and the callback's host must be
+    /// Checks the URLs of the application: people must be able to sign in to it, and the callback's host must be
     /// registered.
     pub(crate) fn require_registered_urls(&self, resolved: &ResolvedOffer) -> Result<(), Error> {
-        let Some(UsableApplication { application, .. }) = &resolved.application else {
-            return Ok(());
-        };
-        if application.redirect_urls.is_empty() {
+        let Some(usable) = &resolved.application else { return Ok(()) };
+        if !usable.takes_invitees() {
             return Err(Error::ApplicationWithoutRedirect);
         }
         let Some(callback) = &self.callback else { return Ok(()) };
-        let registered = application.takes_callbacks_at(&callback.host());
+        let registered = usable.application.takes_callbacks_at(&callback.host());
         if registered { Ok(()) } else { Err(Error::CallbackNotRegistered) }
     }
 }

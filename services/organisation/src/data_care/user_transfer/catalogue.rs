@@ -166,6 +166,7 @@ impl Catalogue {
                     application: application.clone(),
                     distance: i32::try_from(distance).unwrap_or(i32::MAX),
                     organisation_name: String::new(),
+                    is_used_through_clients: false,
                 })
             }
             _ => Err(format!("the organisation cannot use the application {reference:?}")),

@@ -1,6 +1,7 @@
 mod api_list;
 mod for_organisations_below;
 mod landing_url;
+mod ways_to_sign_in;
 
 use std::collections::HashMap;
 
@@ -17,6 +18,7 @@ pub(crate) use for_organisations_below::{
     UsableApplication, find_at_or_above, find_usable, find_usable_at_each, is_shared_with, usable,
     usable_at, with_organisation,
 };
+pub(crate) use ways_to_sign_in::used_through_clients;
 
 /// An application that people sign in to. It belongs to an organisation, or to the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -248,6 +250,7 @@ impl Model {
             organisations_claim: self.has_organisations_claim,
             access_from_api: self.has_access_from_api,
             device_grant: self.has_device_grant,
+            is_used_through_clients: false,
             apis: ApiList::parse(&self.apis).into_proto(),
             api_application_id: self
                 .api_application_id

@@ -90,7 +90,7 @@ impl Conditions {
         require_plain_roles(&offer.roles)?;
         if link.application_id.is_some() {
             let usable = offer.application.as_ref().ok_or(Error::ApplicationNotFound)?;
-            if usable.application.redirect_urls.is_empty() {
+            if !usable.takes_invitees() {
                 return Err(Error::ApplicationWithoutRedirect);
             }
         }

@@ -7,7 +7,10 @@ use std::{
 
 use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason, InvitationState};
 use kernel::{Duration, Time, parse_id};
-use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{
+    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+};
 
 use super::{Reader, View, account::Account, blocking};
 use crate::{
@@ -218,26 +221,25 @@ impl Places<'_> {
             .add(Application::Id.is_in(self.inherited.clone()));
         // A client with `access_from_api` needs no grant. A person who is refused at one has named no API, and needs it.
         let counts_api_access = !matches!(view.reader, Reader::Oneself);
-        // Nobody signs in to an application without a redirect URL, unless the reader asks about just that one.
-        let mut lacked: Vec<(Uuid, Uuid)> =
-            usable
-                .clone()
-                .filter(admits.clone().not())
-                .apply_if(
-                    counts_api_access.then(|| Application::HasAccessFromApi.eq(false)),
-                    QueryFilter::filter,
-                )
-                .filter(Condition::all().add_option(
-                    self.application.is_none().then(|| Application::RedirectUrls.ne("")),
-                ))
-                .select_only()
-                .column(Application::Id)
-                .column(ancestor::Column::OrganisationId)
-                .order_by_asc(Application::Id)
-                .limit(MAX_DIAGNOSED)
-                .into_tuple()
-                .all(database)
-                .await?;
+        // Nobody signs in to an application without a redirect URL or the device grant, unless the reader asks about just that one.
+        let mut lacked: Vec<(Uuid, Uuid)> = usable
+            .clone()
+            .filter(admits.clone().not())
+            .apply_if(
+                counts_api_access.then(|| Application::HasAccessFromApi.eq(false)),
+                QueryFilter::filter,
+            )
+            .filter(Condition::all().add_option(self.application.is_none().then(|| {
+                Application::RedirectUrls.ne("").or(Application::HasDeviceGrant.eq(true))
+            })))
+            .select_only()
+            .column(Application::Id)
+            .column(ancestor::Column::OrganisationId)
+            .order_by_asc(Application::Id)
+            .limit(MAX_DIAGNOSED)
+            .into_tuple()
+            .all(database)
+            .await?;
         lacked.dedup_by_key(|(application, _)| *application);
 
         let can_enter = match self.application {

@@ -138,10 +138,10 @@ pub(crate) async fn require_default_application(
     path: &str,
 ) -> Result<(), Error> {
     let usable = application::find_usable(connection, application, organisation).await?;
-    // An invitation leads to its application, so it would leave out one without a redirect URL.
-    if usable.is_none_or(|usable| usable.application.redirect_urls.is_empty()) {
-        let expected =
-            Malformed("an application that the organisation can use, and that has a redirect URL");
+    if usable.is_none_or(|usable| !usable.takes_invitees()) {
+        let expected = Malformed(
+            "an application that the organisation can use, and that people can sign in to",
+        );
         return Err(Fields::rejected(format!("{path}.default_application_id"), expected).into());
     }
     Ok(())

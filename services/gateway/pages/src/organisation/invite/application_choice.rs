@@ -33,7 +33,7 @@ impl ApplicationChoice {
         let mut applications = offers.applications.clone();
         applications.retain(|application| {
             application.id == typed.application
-                || !typed.is_for_application && !application.redirect_urls.is_empty()
+                || !typed.is_for_application && application.takes_invitees()
         });
         let calls = applications.into_iter().map(|application| async move {
             let offer = offers.access_to(&application.id);

@@ -37,7 +37,7 @@ impl<'a> ApplicationField<'a> {
         for application in &offers.applications {
             let chosen_roles =
                 (application.id == chosen.application_id).then_some(&*chosen.application_roles);
-            if application.redirect_urls.is_empty() && chosen_roles.is_none() {
+            if !application.takes_invitees() && chosen_roles.is_none() {
                 continue;
             }
             let offer = offers.access_to(&application.id);

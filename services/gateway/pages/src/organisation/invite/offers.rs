@@ -84,7 +84,7 @@ impl Offers {
 
     /// Returns the applications that an invitation can lead to.
     pub fn invitable_applications(&self) -> impl Iterator<Item = &Application> {
-        self.applications.iter().filter(|application| !application.redirect_urls.is_empty())
+        self.applications.iter().filter(|application| application.takes_invitees())
     }
 
     /// Returns the offer that a blank form preselects: the default application, or else the only invitable one.

@@ -8,7 +8,7 @@ use sea_orm::{
     sea_query::Func,
 };
 
-use super::{Column, Entity, Model, Relation};
+use super::{Column, Entity, Model, Relation, used_through_clients};
 use crate::entity::{ancestor, booking, organisation};
 
 /// An application that an organisation can use.
@@ -20,6 +20,16 @@ pub(crate) struct UsableApplication {
     pub distance: i32,
     /// The name of the organisation that runs the application.
     pub organisation_name: String,
+    /// True if it is among [`used_through_clients`]. Only [`find_usable`] and [`find_usable_at_each`] set it.
+    #[sea_orm(skip)]
+    pub is_used_through_clients: bool,
+}
+
+impl UsableApplication {
+    /// Returns true if people can be invited to it, because there is a way to sign in.
+    pub(crate) fn takes_invitees(&self) -> bool {
+        self.application.signs_people_in() || self.is_used_through_clients
+    }
 }
 
 /// Selects the applications that an organisation can use: its own, and those of the organisations above it that
@@ -63,7 +73,12 @@ pub(crate) async fn find_usable(
     organisation: Uuid,
 ) -> Result<Option<UsableApplication>, DbErr> {
     let found = with_organisation(usable_at(organisation)).filter(Column::Id.eq(id));
-    found.into_model().one(connection).await
+    let Some(mut usable) = found.into_model::<UsableApplication>().one(connection).await? else {
+        return Ok(None);
+    };
+    let listed = used_through_clients(connection, &[&usable.application]).await?;
+    usable.is_used_through_clients = listed.contains(&id);
+    Ok(Some(usable))
 }
 
 /// Finds an application of an organisation or of one above it, even while it is closed to those below.
@@ -98,5 +113,14 @@ pub(crate) async fn find_usable_at_each(
         .into_model::<Row>()
         .all(connection)
         .await?;
-    Ok(rows.into_iter().map(|row| ((row.used_at, row.usable.application.id), row.usable)).collect())
+    let applications = Vec::from_iter(rows.iter().map(|row| &row.usable.application));
+    let listed = used_through_clients(connection, &applications).await?;
+    let entry = |Row { used_at, usable }| {
+        let id = usable.application.id;
+        (
+            (used_at, id),
+            UsableApplication { is_used_through_clients: listed.contains(&id), ..usable },
+        )
+    };
+    Ok(rows.into_iter().map(entry).collect())
 }
