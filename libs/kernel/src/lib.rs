@@ -58,7 +58,7 @@ pub use phone::{Country, parse_phone, parse_phone_in, parse_stored_phone};
 pub use provisioning::{
     PROVISIONING_ID, PROVISIONING_NAME, is_reserved_id, parse_chosen_secret, parse_key,
 };
-pub use scopes::{APPOINT_SCOPE, BILLING_SCOPE, CLIENT_SCOPES, SCOPES};
+pub use scopes::{APPOINT_SCOPE, BILLING_SCOPE, CLIENT_SCOPES, MENU_SCOPE, SCOPES};
 pub use search::{SearchTerm, address_term, fold, last_name_key, search_terms, sort_key, words};
 pub use strength::Strength;
 pub use time_zone::{ChangedZone, TimeZone};

@@ -35,3 +35,7 @@ pub const SCOPES: [&str; 20] = [
 /// All scopes that an application can ask people for, in the order in which pages offer them.
 pub const CLIENT_SCOPES: [&str; 8] =
     ["openid", "profile", "email", "phone", "organisations", "offline_access", "api", "api.manage"];
+
+/// The scope with which userinfo lists all organisations that a person can sign in for. It goes with `organisations`,
+/// so an application does not name it in its settings.
+pub const MENU_SCOPE: &str = "available_organisations";

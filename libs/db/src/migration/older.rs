@@ -31,6 +31,10 @@ pub enum Feature {
     CustomerSso,
     /// The scope `administrators.appoint`. 0.6.0 would not note its removal, on which acceptances depend.
     Appointing,
+    /// The scope `available_organisations`. 0.6.0 would end a sign-in that has it.
+    OrganisationMenu,
+    /// A root's `max_sign_in_hours`, which 0.6.0 would ignore.
+    MaxSignInAge,
 }
 
 impl Feature {
@@ -43,7 +47,9 @@ impl Feature {
             | Self::WaitingUsers
             | Self::Saml
             | Self::CustomerSso
-            | Self::Appointing => Version(0, 7),
+            | Self::Appointing
+            | Self::OrganisationMenu
+            | Self::MaxSignInAge => Version(0, 7),
         }
     }
 }

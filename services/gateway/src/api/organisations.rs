@@ -49,6 +49,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "sign_in_policy",
                 "delegates_external_ids",
                 "allows_own_sso",
+                "max_sign_in_hours",
                 "reserved_roles",
             ]))
             .body([
@@ -63,6 +64,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(&[PermissionMissing, SignInPolicyLooser, ResourceProtected])
             .refuses(&[PlatformAttributesReserved, RolesReserved, SecondFactorRequired])
+            .refuses(&[UpgradeInProgress])
             .refuses(&[OrganisationNotFound, ExternalIdExists])
             .refuses(&[DeletionScheduled, OrganisationArchived, OrganisationSuspended])
             .handle(update),

@@ -18,7 +18,7 @@ use gateway_web::{
         Refusal,
         authorisation::{PATH, SINCE, prompts, to_request},
         client_error_page::refuse,
-        follow_appearance, invitations_for, needed_application,
+        follow_appearance, follow_sign_in_appearance, invitations_for, needed_application,
         parameters::Parameters,
         reply::{ClientRedirect, RESPONSE_MODES, Reply},
     },
@@ -105,8 +105,10 @@ pub(super) async fn authorise(
         Next::Error(AuthorisationError { error, description }) => {
             return Ok(reply.refuse(&error, &description));
         }
-        Next::SignIn(SignInNeeded { again }) => {
-            return Ok(sign_in(&parameters, again, gateway.clock.now().timestamp(), &reply));
+        Next::SignIn(SignInNeeded { again, max_age }) => {
+            let limited = max_age.map(|age| parameters.with("max_age", &age.seconds.to_string()));
+            let resumed = limited.as_ref().unwrap_or(&parameters);
+            return Ok(sign_in(resumed, again, gateway.clock.now().timestamp(), &reply));
         }
         Next::ChallengeToken(token) => {
             return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
@@ -140,7 +142,7 @@ pub(super) async fn authorise(
         }
         Next::Organisation(needed) => {
             let redirect = reply.deny();
-            let choice = OrganisationChoice::new(application, needed, parameters, redirect);
+            let choice = OrganisationChoice::new(application, needed, parameters.clone(), redirect);
             if let Some(joined) = choice.find_joined(&gateway, &caller).await {
                 // Choose the organisation that the person has just joined, by redirecting to a request that names it.
                 // That request goes through all checks again, including the organisation's MFA policy.
@@ -154,7 +156,7 @@ pub(super) async fn authorise(
             allow_redirects(page(StatusCode::OK, content))
         }
     };
-    follow_appearance(&gateway, &application_id).await;
+    follow_sign_in_appearance(&gateway, &parameters).await;
     // With `response_mode=form_post`, the page may have a form that posts to the application, so the CSP must allow it.
     Ok(if is_form { allow_redirects(question) } else { question })
 }

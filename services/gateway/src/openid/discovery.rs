@@ -15,6 +15,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
     let at = |path: &str| format!("{issuer}{path}");
     let locales: Vec<_> = language::with_pages().map(|it| it.tag()).collect();
     let secrets = ["client_secret_basic", "client_secret_post"];
+    let scopes = [&kernel::CLIENT_SCOPES[..], &[kernel::MENU_SCOPE]].concat();
     let metadata = json!({
         "issuer": issuer,
         "authorization_endpoint": at(authorisation::PATH),
@@ -25,11 +26,12 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "introspection_endpoint": at("/oauth2/introspect"),
         "revocation_endpoint": at("/oauth2/revoke"),
         "end_session_endpoint": at(super::logout::PATH),
-        "scopes_supported": kernel::CLIENT_SCOPES,
+        "scopes_supported": scopes,
         "claims_supported": [
             "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "amr", "sid", "organisation_id",
             "name", "given_name", "family_name", "locale", "updated_at", "email", "email_verified", "phone_number",
             "phone_number_verified", "preferred_username", "zoneinfo", "roles", "organisations",
+            "available_organisations",
         ],
         "response_types_supported": ["code"],
         "response_modes_supported": RESPONSE_MODES,

@@ -201,7 +201,7 @@ async fn a_parameter_without_a_translation_creates_no_code() {
 #[tokio::test]
 async fn a_person_signs_in_first_and_comes_back_to_the_same_request() {
     let double = Double::start().await;
-    double.authorisation_is(Next::SignIn(SignInNeeded { again: false }));
+    double.authorisation_is(Next::SignIn(SignInNeeded { again: false, max_age: None }));
     let path = format!("{PATH}?{REQUEST}");
     let answer = browse(&double.gateway, &path).await;
     assert_eq!(answer.status, StatusCode::SEE_OTHER);
@@ -215,7 +215,7 @@ async fn a_person_signs_in_first_and_comes_back_to_the_same_request() {
         assert_eq!(next, parameters(&path));
     }
 
-    double.authorisation_is(Next::SignIn(SignInNeeded { again: true }));
+    double.authorisation_is(Next::SignIn(SignInNeeded { again: true, max_age: None }));
     let answer = browse_signed_in(&double.gateway, &path).await;
     let sign_in = answer.header("location");
     let next = parameters(sign_in)["next"].clone();
@@ -251,7 +251,7 @@ async fn a_person_signs_in_first_and_comes_back_to_the_same_request() {
 #[tokio::test]
 async fn each_tab_comes_back_to_its_own_request() {
     let double = Double::start().await;
-    double.authorisation_is(Next::SignIn(SignInNeeded { again: false }));
+    double.authorisation_is(Next::SignIn(SignInNeeded { again: false, max_age: None }));
     let mut tabs = Vec::new();
     for state in ["1", "2"] {
         let page = browse(&double.gateway, &format!("{PATH}?client_id=a1&state={state}")).await;

@@ -10,7 +10,7 @@ pub mod reply;
 pub mod user_info;
 
 pub use application::{
-    Application, application_of, follow_appearance, follow_help, invitations_for,
-    needed_application, require_application,
+    Application, application_of, follow_appearance, follow_help, follow_sign_in_appearance,
+    invitations_for, needed_application, require_application,
 };
 pub use refusal::Refusal;

@@ -24,6 +24,8 @@ struct RequestContext {
     joined_cookie: RefCell<Option<String>>,
     now: Time,
     appearance: RefCell<Appearance>,
+    /// The name of the organisation that a person signs in for. May be empty.
+    customer: RefCell<String>,
     platform: Option<Arc<PlatformBranding>>,
     /// The help text, for people who cannot go on.
     help: RefCell<String>,
@@ -95,6 +97,16 @@ pub(crate) fn joined_cookie() -> Option<String> {
 /// Gives the page the colour, the logo and the time zone of an organisation.
 pub fn set_appearance(appearance: Option<Appearance>) {
     let _ = CONTEXT.try_with(|context| context.appearance.replace(appearance.unwrap_or_default()));
+}
+
+/// Names the organisation that a person signs in for, at the top of the page.
+pub(crate) fn set_customer(name: String) {
+    let _ = CONTEXT.try_with(|context| context.customer.replace(name));
+}
+
+pub fn customer() -> Option<String> {
+    let name = CONTEXT.try_with(|context| context.customer.borrow().clone());
+    name.ok().filter(|name| !name.is_empty())
 }
 
 /// Sets the text that a page shows to a person who cannot go on.

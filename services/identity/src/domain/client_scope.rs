@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use kernel::parse_application_permission;
+use kernel::{MENU_SCOPE, parse_application_permission};
 
 /// The scope of every sign-in with OpenID Connect. A sign-in for a listed API can do without it.
 pub(crate) const OPENID: &str = "openid";
@@ -18,8 +18,12 @@ pub(crate) const MANAGE: &str = "api.manage";
 ///
 /// All others are ignored (OpenID Connect Core 3.1.2.1).
 pub(crate) fn select(wanted: &str, allowed: &[String]) -> String {
-    let scopes = std::iter::once(OPENID).chain(allowed.iter().map(String::as_str));
-    join(scopes.filter(|scope| has(wanted, scope)))
+    join(with_implied(allowed).filter(|scope| has(wanted, scope)))
+}
+
+/// Returns the scopes other than [`MENU_SCOPE`].
+pub(crate) fn without_menu(scopes: &str) -> String {
+    join(scopes.split(' ').filter(|scope| *scope != MENU_SCOPE))
 }
 
 /// Returns the scopes other than [`OFFLINE`].
@@ -70,12 +74,18 @@ pub(crate) fn narrow(granted: &str, wanted: &str) -> Option<String> {
 /// Returns true if an application may still ask for all these scopes, apart from the permissions.
 pub(crate) fn are_allowed(scopes: &str, allowed: &[String]) -> bool {
     let mut scopes = scopes.split_whitespace().filter(|scope| !is_permission(scope));
-    scopes.all(|scope| scope == OPENID || allowed.iter().any(|it| it == scope))
+    scopes.all(|scope| with_implied(allowed).any(|allowed| allowed == scope))
 }
 
 /// Returns true if a parameter has this value. Spaces separate its values (RFC 6749, 3.3).
 pub(crate) fn has(values: &str, value: &str) -> bool {
     values.split(' ').any(|it| it == value)
+}
+
+/// Returns all scopes that an application with these settings may ask for.
+fn with_implied(allowed: &[String]) -> impl Iterator<Item = &str> {
+    let menu = allowed.iter().any(|scope| scope == "organisations").then_some(MENU_SCOPE);
+    std::iter::once(OPENID).chain(allowed.iter().map(String::as_str)).chain(menu)
 }
 
 fn is_permission(scope: &str) -> bool {

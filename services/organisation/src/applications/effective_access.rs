@@ -7,7 +7,7 @@ use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
     Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{SelectStatement, TableRef},
+    sea_query::{Query, SelectStatement, TableRef},
 };
 
 use crate::entity::{
@@ -65,6 +65,13 @@ pub(crate) async fn of_all(
 
 /// Selects a [`Row`] for each role. The aliases keep names unique in a larger query.
 fn select_roles<E: EntityTrait>(roles: Select<E>, distance: Expr) -> SelectStatement {
+    let max_sign_in_hours = Query::select()
+        .column(("root", Organisation::MaxSignInHours))
+        .from_as(organisation::Entity, "root")
+        .and_where(
+            Expr::col(("root", Organisation::Id)).equals(Organisation::RootId.as_column_ref()),
+        )
+        .take();
     roles
         .select_only()
         .column_as(Access::SubjectId, "access_subject_id")
@@ -78,6 +85,7 @@ fn select_roles<E: EntityTrait>(roles: Select<E>, distance: Expr) -> SelectState
         .column_as(Access::OrganisationId, "access_held_at")
         .column_as(role::Column::Key, "access_key")
         .column(role::Column::ApplicationPermissions)
+        .expr_as(Expr::from(max_sign_in_hours), "access_max_sign_in_hours")
         .into_query()
 }
 
@@ -136,8 +144,8 @@ pub(super) fn add_factors(access: &mut [ClientAccess], demands: &Demands) {
 }
 
 /// A person, an application, an organisation (sort key, identifier, root, name and external identifier), the place where
-/// a role is held (distance and identifier), and the role with its permissions.
-type Row = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, i32, Uuid, String, String);
+/// a role is held (distance and identifier), the role with its permissions, and the root's limit for sign-ins.
+type Row = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, i32, Uuid, String, String, i32);
 
 /// Groups the roles at each organisation, and sorts organisations, roles and permissions.
 fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
@@ -145,7 +153,9 @@ fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
     let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
     rows.sort();
     let mut held = AccessByPair::new();
-    for (user, application, _, at, root, name, external_id, _, held_at, role, permissions) in rows {
+    for (user, application, _, at, root, name, external_id, _, held_at, role, permissions, hours) in
+        rows
+    {
         let access = held.entry((user, application)).or_default();
         let organisation_id = at.to_string();
         if access.last().is_none_or(|last| last.organisation_id != organisation_id) {
@@ -154,6 +164,7 @@ fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
                 root_id: root.to_string(),
                 organisation_display_name: name,
                 organisation_external_id: external_id,
+                max_sign_in_hours: hours,
                 // The nearest role comes first.
                 inherited_from: if held_at == at { String::new() } else { held_at.to_string() },
                 ..Default::default()

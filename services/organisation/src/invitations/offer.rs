@@ -16,10 +16,7 @@ use crate::{
         source_id::parse_source_id,
         validity::Validity,
     },
-    entity::{
-        application::{self, UsableApplication},
-        invitation, last_name, role,
-    },
+    entity::{application, invitation, last_name, role},
     error::Error,
     foundation::grants::ResolvedOffer,
     members::memberships::validity_fields::{AFTER_BEGINNING, read_moment},

@@ -51,3 +51,5 @@ UPDATE roles SET permissions = permissions | 536870912 WHERE permissions & 26843
 -- The directory whose people join by this link, which has no token.
 ALTER TABLE join_links ADD COLUMN directory_id uuid;
 CREATE INDEX join_links_of_directory ON join_links (directory_id) WHERE directory_id IS NOT NULL;
+-- The greatest age of a sign-in that counts in a root's applications. 0 means no limit. No row is rewritten.
+ALTER TABLE organisations ADD COLUMN max_sign_in_hours integer NOT NULL DEFAULT 0;

@@ -62,6 +62,8 @@ pub(crate) const SIGN_IN_POLICY: &[Row] = &[
         "password_accounts",
         "sign-in-rule-looser",
     ),
+    (Field("organisation.max_sign_in_hours"), "max_sign_in_hours", "sign-in-age.wrong"),
+    (Reason(UpgradeInProgress), "max_sign_in_hours", "sign-in-age.upgrade"),
 ];
 
 /// Going to a directory from the sign-in page.

@@ -16,7 +16,7 @@ use crate::{
         problem::Problem,
     },
     offer::Offer,
-    request_context::{help, set_appearance, set_help},
+    request_context::{help, set_appearance, set_customer, set_help},
 };
 
 /// The application that has sent a person to sign in.
@@ -70,7 +70,7 @@ async fn describe(
     answer: AuthoriseResponse,
 ) -> Application {
     let id = parameters.application_id();
-    let url = follow_appearance(gateway, &id).await;
+    let url = follow_sign_in_appearance(gateway, parameters).await;
     Application {
         needed: needed_application(&id, &answer),
         id,
@@ -120,12 +120,31 @@ pub async fn invitations_for(
 pub async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<String> {
     let request =
         GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
+    follow(gateway, request).await
+}
+
+/// Gives the page the branding of an authorisation request: that of the organisation that it names, if that can use the
+/// application, or else the application's. Returns what [`follow_appearance`] returns.
+pub async fn follow_sign_in_appearance(
+    gateway: &Gateway,
+    parameters: &Parameters,
+) -> Option<String> {
+    let organisation = kernel::parse_id(parameters.text("organisation")).ok();
+    let request = GetAppearanceRequest {
+        application_id: parameters.application_id(),
+        organisation_id: organisation.map(|id| id.to_string()).unwrap_or_default(),
+    };
+    follow(gateway, request).await
+}
+
+async fn follow(gateway: &Gateway, request: GetAppearanceRequest) -> Option<String> {
     let mut organisations = gateway.organisations(Auth::Anonymous);
     let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(request))
         .await?
         .ok()?
         .into_inner();
     set_appearance(answer.appearance);
+    set_customer(answer.organisation_display_name);
     if help().is_empty() {
         set_help(answer.help_text);
     }

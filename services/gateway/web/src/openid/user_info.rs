@@ -43,6 +43,19 @@ pub struct UserInfo {
     /// True if `organisations` leaves some out. Otherwise it is absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     more_organisations: Option<bool>,
+    /// All organisations that the person can sign in for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    available_organisations: Option<Vec<MenuEntry>>,
+    /// True if `available_organisations` leaves some out. Otherwise it is absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    more_available_organisations: Option<bool>,
+}
+
+#[derive(Serialize)]
+struct MenuEntry {
+    id: String,
+    root_id: String,
+    display_name: String,
 }
 
 /// An organisation, with the person's roles and permissions in the application.
@@ -83,7 +96,13 @@ impl From<GetUserInfoResponse> for UserInfo {
             has_roles,
             phone_number_verified,
             has_more_organisations,
+            menu,
         } = answer;
+        let entry = |SignInOrganisation { id, root_id, display_name, .. }| MenuEntry {
+            id,
+            root_id,
+            display_name,
+        };
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
             sub,
@@ -101,6 +120,11 @@ impl From<GetUserInfoResponse> for UserInfo {
             roles: has_roles.then_some(roles),
             organisations: has_organisations.then_some(organisations),
             more_organisations: has_more_organisations.then_some(true),
+            more_available_organisations: menu
+                .as_ref()
+                .and_then(|menu| menu.has_more.then_some(true)),
+            available_organisations: menu
+                .map(|menu| menu.organisations.into_iter().map(entry).collect()),
         }
     }
 }

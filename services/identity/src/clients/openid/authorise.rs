@@ -2,6 +2,7 @@ mod api_requirements;
 pub(crate) mod device_grant;
 mod organisation_choice;
 mod sid;
+mod sign_in_age;
 mod webhook_before_sign_in;
 
 use std::net::IpAddr;
@@ -111,7 +112,7 @@ pub(crate) async fn authorise(
     };
     // A user code identifies the waiting device. Guesses are rate-limited per person, so the person must sign in first.
     if is_device_grant && person.is_none() {
-        let next = Next::SignIn(SignInNeeded { again: false });
+        let next = Next::SignIn(SignInNeeded::default());
         return Ok(AuthoriseResponse { next: Some(next), ..answer });
     }
     if origin.device.as_ref().is_some_and(|device| device.is_approved) {
@@ -159,6 +160,9 @@ async fn next_step(
         record(identity, client, &session, &origin, SignInOutcome::NoAccess);
         return Ok(refusal);
     }
+    if let Some(sign_in) = sign_in_age::ask_again(client, &session, &wanted) {
+        return Ok(sign_in);
+    }
     let policy = client.policy.and(Policy::of(wanted.strength));
     let proved = Methods::read(&session.methods);
     // The session must be strong enough for the sign-in policy, and for what the application requests. The second
@@ -195,7 +199,7 @@ async fn find_session(
     wanted: &Parameters,
 ) -> Result<Result<(session::Model, EarlierSignIns), Next>, Error> {
     let sign_in = |again: bool| {
-        let page = Next::SignIn(SignInNeeded { again });
+        let page = Next::SignIn(SignInNeeded { again, max_age: None });
         Ok(Err(wanted.ask(page, "login_required", "the person must sign in")))
     };
     let now = identity.clock.now();

@@ -6,7 +6,7 @@ use api::{
         Application, ApplicationRegistration, ClientAccess, GetClientRequest, GetClientResponse,
     },
 };
-use kernel::{Uuid, parse_id};
+use kernel::{Time, Uuid, parse_id};
 use tonic::Code;
 
 use super::{client_query::ClientQuery, listed_apis::Target, terms::GrantTerms};
@@ -40,6 +40,8 @@ pub(super) struct Client {
     pub api_former_subject: String,
     /// The client ID of the application that JWT access tokens are for.
     pub audience: String,
+    /// The time of reading, from which the age of a sign-in is counted.
+    pub read_at: Time,
     is_authenticated: bool,
 }
 
@@ -91,6 +93,7 @@ pub(super) async fn find(
         former_subject,
         api_former_subject,
         audience,
+        read_at: identity.clock.now(),
         is_authenticated: authenticated,
     }))
 }

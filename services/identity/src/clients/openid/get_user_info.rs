@@ -1,10 +1,15 @@
-use api::identity::v1::{
-    BatchGetUserInfoRequest, BatchGetUserInfoResponse, GetUserInfoRequest, GetUserInfoResponse,
+use api::{
+    identity::v1::{
+        BatchGetUserInfoRequest, BatchGetUserInfoResponse, GetUserInfoRequest, GetUserInfoResponse,
+        OrganisationMenu, SignInOrganisation,
+    },
+    organisation::v1::ClientAccess,
 };
+use kernel::MENU_SCOPE;
 use service::Caller;
 
-use super::{access_token, batch::answer_all, claims_by_scope};
-use crate::{Identity, domain::client_scope::OPENID, error::Error};
+use super::{access_token, batch::answer_all, claims_by_scope, client, terms::GrantTerms};
+use crate::{Identity, domain::client_scope::OPENID, entity::client_session, error::Error};
 
 /// Returns what an application may know about a person (OpenID Connect Core, 5.3 to 5.5).
 ///
@@ -24,7 +29,29 @@ pub(crate) async fn get_user_info(
     if let Some(client) = &mut client {
         client.retain_access_of(&session);
     }
-    Ok(claims_by_scope::user_info(user, &session, client.as_ref()))
+    let mut known = claims_by_scope::user_info(user, &session, client.as_ref());
+    if session.has_scope(MENU_SCOPE) {
+        known.menu = Some(Box::pin(read_menu(identity, &session)).await?);
+    }
+    Ok(known)
+}
+
+/// Lists the organisations that the person can switch to. It includes those that will ask for MFA or a new sign-in,
+/// so it has no roles.
+async fn read_menu(
+    identity: &Identity,
+    session: &client_session::Model,
+) -> Result<OrganisationMenu, Error> {
+    let anywhere = GrantTerms { organisation: None, ..GrantTerms::of(session) };
+    let client = client::find_of(identity, anywhere).await?;
+    let name = |access: ClientAccess| SignInOrganisation {
+        id: access.organisation_id,
+        root_id: access.root_id,
+        display_name: access.organisation_display_name,
+        ..Default::default()
+    };
+    let organisations = client.access.into_iter().map(name).collect();
+    Ok(OrganisationMenu { organisations, has_more: client.has_more_access })
 }
 
 /// Answers several requests of [`get_user_info`], by the rules of [`answer_all`].

@@ -9,7 +9,7 @@ use api::{
     identity::v1::{DeviceLoginState, IssueTokensRequest, IssueTokensResponse, TokenTarget},
     organisation::v1::GetClientRequest,
 };
-use kernel::{Sealed, Time, Uuid, parse_client_id};
+use kernel::{Fields, Malformed, Sealed, Time, Uuid, parse_client_id, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _};
 
 use self::{
@@ -111,7 +111,7 @@ async fn redeem(
         access_only: false,
         ..grant_request.unwrap_or_default()
     };
-    let client = client::authenticate(identity, client_request).await?;
+    let mut client = client::authenticate(identity, client_request).await?;
     // `sign_in` is the person's sign-in to this application. It is separate from their session at Usher.
     let Grant { generation, session: mut sign_in, user, last_used_at } = grant?;
     if let Proof::Code { redirect_url, verifier, .. } = &proof {
@@ -135,6 +135,12 @@ async fn redeem(
     {
         return end_grant(identity, id, GrantRefusal::SignedOut).await;
     }
+    let named = &target.organisation_id;
+    if !named.is_empty() && !parse_id(named).is_ok_and(|id| Some(id) == sign_in.organisation_id) {
+        let expected =
+            Malformed("the organisation of the sign-in; to switch, sign in with the other one");
+        return Err(Fields::rejected("organisation", expected).into());
+    }
     // Build the access token before the code is used up, too. This step can fail, for example if the client may not get
     // a token for the API that it asks for (`target`).
     let requested_scope =
@@ -156,6 +162,8 @@ async fn redeem(
     {
         identity.prolong(&usher_session).await?;
     }
+    // An open application admits a sign-in that is too old for its roles, so the ID token must leave those out.
+    client.retain_access_of(&sign_in);
     let refresh = Sealed { id, generation: sign_in.generation };
     let now = identity.clock.now();
     Ok(IssueTokensResponse {

@@ -4,7 +4,7 @@ use api::{
     identity::v1::{AccessNeeded, authorise_response::Next},
     organisation::v1::{ClientAccess, GetClientRequest, SignInPolicy},
 };
-use kernel::{Strength, Uuid, parse_id};
+use kernel::{Duration, Strength, Uuid, parse_id};
 
 use super::{
     claims_by_scope,
@@ -49,7 +49,23 @@ pub(super) fn policy_at(access: &ClientAccess) -> Policy {
     Policy::from(SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() })
 }
 
+/// Returns the greatest age of a sign-in that has this access. `None` if its root sets no limit.
+fn max_age_at(access: &ClientAccess) -> Option<Duration> {
+    (access.max_sign_in_hours > 0).then(|| Duration::hours(access.max_sign_in_hours.into()))
+}
+
+/// Returns true if the root of this access accepts a sign-in of this age.
+fn accepts_age(access: &ClientAccess, age: Duration) -> bool {
+    max_age_at(access).is_none_or(|limit| age < limit)
+}
+
 impl Client {
+    /// Returns the age from which a sign-in counts at none of the person's organisations. `None` if there is no such age.
+    pub(super) fn loosest_max_age(&self) -> Option<Duration> {
+        let limits: Option<Vec<_>> = self.access.iter().map(max_age_at).collect();
+        limits?.into_iter().max()
+    }
+
     /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
     ///
     /// `access` must be that of the sign-in, as [`find_of`] returns it.
@@ -93,10 +109,11 @@ impl Client {
         is_closed.then(|| parse_id(&self.application.organisation_id).unwrap_or(Uuid::max()))
     }
 
-    /// Returns true if the person of a sign-in has access, or needs none.
+    /// Returns true if the person of a sign-in has access at a root that accepts its age, or needs no access.
     pub(super) fn has_access(&self, session: &client_session::Model) -> bool {
         let is_open = self.application.open && session.organisation_id.is_none();
-        !self.access.is_empty() || is_open
+        let age = self.read_at - session.signed_in_at;
+        self.access.iter().any(|access| accepts_age(access, age)) || is_open
     }
 
     /// Returns true if a sign-in meets the application's MFA policy.
@@ -104,8 +121,13 @@ impl Client {
         Methods::read(&session.methods).strength() >= self.policy.strength
     }
 
-    /// Leaves out the access and the roles for which a sign-in is too weak.
+    /// Leaves out the access and the roles for which a sign-in is too weak or too old.
     pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
+        let age = self.read_at - session.signed_in_at;
+        if self.loosest_max_age().is_some_and(|limit| age >= limit) {
+            self.roles.clear();
+        }
+        self.access.retain(|access| accepts_age(access, age));
         self.retain_access_at(Methods::read(&session.methods).strength());
     }
 

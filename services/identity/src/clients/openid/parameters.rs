@@ -1,5 +1,6 @@
 use api::identity::v1::{AuthorisationError, AuthoriseRequest, authorise_response::Next};
-use kernel::{Duration, Strength, Time};
+use db::migration::{Feature, is_blocked};
+use kernel::{Duration, MENU_SCOPE, Strength, Time};
 
 use super::{
     claims_by_scope::ClaimsRequest,
@@ -10,7 +11,7 @@ use super::{
 use crate::{
     Identity,
     domain::client_scope::{
-        OPENID, has, permissions, select, uses_api, with_permissions, without_api,
+        OPENID, has, permissions, select, uses_api, with_permissions, without_api, without_menu,
     },
     error::Error,
 };
@@ -50,6 +51,8 @@ pub(super) struct Parameters {
     pub confirmed: bool,
     /// The maximum time since the person signed in. `None` if the application sets no limit.
     pub max_age: Option<Duration>,
+    /// The age from which a sign-in has no access to one of the APIs, because of the limits of the person's roots.
+    pub api_max_age: Option<Duration>,
     /// When the person was sent to sign in again. A session that was created after this time counts as new.
     pub signed_in_since: Option<Time>,
     /// An ID token of the person whom the application expects. May be empty.
@@ -66,10 +69,15 @@ impl Parameters {
     /// The inner `Err` is an OAuth error, which is sent to the application's redirect URL.
     pub(super) async fn read(
         identity: &Identity,
-        request: AuthoriseRequest,
+        mut request: AuthoriseRequest,
         client: &Client,
         is_device_grant: bool,
     ) -> Result<Result<Self, AuthorisationError>, Error> {
+        if has(&request.scope, MENU_SCOPE)
+            && is_blocked(identity.database.read(), Feature::OrganisationMenu).await?
+        {
+            request.scope = without_menu(&request.scope);
+        }
         if !client.lists_apis() {
             return Ok(Self::parse(request, client, is_device_grant, Vec::new(), Vec::new()));
         }
@@ -161,6 +169,7 @@ impl Parameters {
             asks_for_consent: asks("consent"),
             confirmed,
             max_age: if asks("login") { Some(Duration::zero()) } else { max_age },
+            api_max_age: None,
             signed_in_since: signed_in_since.as_ref().and_then(api::time),
             id_token_hint,
             is_silent: asks("none"),

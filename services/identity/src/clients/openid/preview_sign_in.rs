@@ -42,6 +42,7 @@ pub(crate) async fn preview_sign_in(
         user_id: caller.subject,
         former_subject: client.former_subject.clone(),
         application_id,
+        signed_in_at: identity.clock.now(),
         organisation_id: chosen.as_ref().and_then(|it| parse_id(&it.organisation_id).ok()),
         scope: client_scope::select(USUAL_SCOPES, &client.application.scopes),
         ..Default::default()

@@ -192,6 +192,7 @@ fn access(organisation: u128) -> ClientAccess {
         member_attributes: Default::default(),
         organisation_attributes: Default::default(),
         inherited_from: String::new(),
+        max_sign_in_hours: 0,
     }
 }
 

@@ -58,6 +58,8 @@ pub(crate) struct Model {
     pub delegates_external_ids: bool,
     /// True if the root may manage its own directories. Only a root has it.
     pub allows_own_sso: bool,
+    /// The greatest age of a sign-in that gives access to an application, or 0 for any. Only a root has it.
+    pub max_sign_in_hours: i32,
     /// The text of [`crate::domain::rights::ReservedRoles`]. Only a root has it.
     pub reserved_roles: String,
     /// The organisation whose archiving also archived this one: itself, or one above it.
@@ -198,6 +200,7 @@ impl Model {
             external_id: self.external_id,
             delegates_external_ids: self.delegates_external_ids,
             allows_own_sso: self.allows_own_sso,
+            max_sign_in_hours: self.max_sign_in_hours,
             may_manage_sso: false,
         }
     }

@@ -145,6 +145,7 @@ async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     Update::new(organisation::Entity, Column::Id.eq(id), change.now)
         .set(Column::ParentId, plan.to())
         .set(Column::DelegatesExternalIds, false)
+        .set(Column::MaxSignInHours, 0)
         .set(Column::ReservedRoles, "")
         .set(Column::Attributes, plan.moved.attributes().of_tenant().to_stored())
         .exec_without_feed(change)

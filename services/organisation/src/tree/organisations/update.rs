@@ -5,7 +5,9 @@ use api::organisation::v1::{
     UpdateOrganisationResponse,
 };
 use db::migration::{Feature, is_blocked};
-use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, parse_id, sort_key};
+use kernel::{
+    AuditDetail, Colour, DisplayName, Fields, Malformed, Mask, TimeZone, parse_id, sort_key,
+};
 use sea_orm::{Value, entity::prelude::*};
 use service::Event;
 
@@ -35,6 +37,7 @@ const PATHS: &[&str] = &[
     "external_id",
     "delegates_external_ids",
     "allows_own_sso",
+    "max_sign_in_hours",
     "invitation_policy",
     "invitation_policy.allowed_domains",
     "invitation_policy.approval_required",
@@ -83,6 +86,7 @@ pub(crate) async fn update(
         external_id,
         delegates_external_ids,
         allows_own_sso,
+        max_sign_in_hours,
         etag: expected,
         invitation_policy,
         appearance,
@@ -159,6 +163,9 @@ pub(crate) async fn update(
         require_to_allow_sso(&change, &rights, &found).await?;
         columns.push((Column::AllowsOwnSso, allows_own_sso.into()));
     }
+    if mask.has("max_sign_in_hours") && max_sign_in_hours != found.max_sign_in_hours {
+        columns.push(plan_sign_in_age(&change, &found, max_sign_in_hours).await?);
+    }
     if let Some(external_id) = &external_id {
         let is_delegated = found.external_id.is_empty()
             && external_id::is_delegated(&change, found.root_id).await?;
@@ -223,6 +230,25 @@ async fn require_to_allow_sso(
         true => Err(Error::UpgradeInProgress),
         false => Ok(()),
     }
+}
+
+/// Checks a new limit for the age of sign-ins, and returns its column.
+async fn plan_sign_in_age(
+    change: &Change<'_>,
+    found: &organisation::Model,
+    hours: i32,
+) -> Result<(Column, Value), Error> {
+    const FIELD: &str = "organisation.max_sign_in_hours";
+    if found.depth != 1 {
+        return Err(Fields::rejected(FIELD, "only a root has this setting").into());
+    }
+    if !(0..=365 * 24).contains(&hours) {
+        return Err(Fields::rejected(FIELD, Malformed("1 to 8760, or 0 for no limit")).into());
+    }
+    if hours > 0 && is_blocked(change, Feature::MaxSignInAge).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok((Column::MaxSignInHours, hours.into()))
 }
 
 /// Checks a change of a locked organisation's attributes, and returns their column.

@@ -113,7 +113,9 @@ fn check_place(file: &File, entry: &Entry, problems: &mut Problems) {
             } else if chain.len() > MAX_TIERS {
                 problems.at(entry, "parent_id", format!("expected at most {MAX_TIERS} tiers"));
             }
-            for path in ["delegates_external_ids", "allows_own_sso", "reserved_roles"] {
+            for path in
+                ["delegates_external_ids", "allows_own_sso", "max_sign_in_hours", "reserved_roles"]
+            {
                 if has_parent(entry.key()) && entry.setting(path).is_some() {
                     problems.at(entry, path, "only a root has this setting");
                 }

@@ -29,6 +29,8 @@ use crate::{
 struct SignInRules {
     tabs: Tabs,
     chosen: SignInPolicy,
+    /// The limit for the age of sign-ins, as it is typed. Only a root has one.
+    max_sign_in_hours: String,
     errors: FormErrors,
 }
 
@@ -46,6 +48,7 @@ struct Rule {
     minimum: i32,
 }
 
+const HOURS: &str = "max_sign_in_hours";
 const FACTORS: &[&str] = &["inherit", "none", "code", "strong"];
 const PHONES: &[&str] = &["inherit", "optional", "required"];
 const PASSWORDS: &[&str] = &["inherit", "allowed", "refused"];
@@ -55,7 +58,9 @@ impl SignInRules {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
         tabs.require(Permission::OrganisationsUpdate)?;
         let chosen = shown(&tabs.organisation);
-        Ok(Self { tabs, chosen, errors: FormErrors::default() })
+        let hours = tabs.organisation.max_sign_in_hours;
+        let max_sign_in_hours = if hours > 0 { hours.to_string() } else { String::new() };
+        Ok(Self { tabs, chosen, max_sign_in_hours, errors: FormErrors::default() })
     }
 
     fn rules(&self) -> [Rule; 3] {
@@ -166,7 +171,13 @@ pub(super) async fn change(
         .rules()
         .into_iter()
         .filter(|rule| number(rule.field, rule.values).is_ok_and(|it| it != rule.chosen));
-    let paths = Vec::from_iter(changed.map(|rule| format!("sign_in_policy.{}", rule.field)));
+    let mut paths = Vec::from_iter(changed.map(|rule| format!("sign_in_policy.{}", rule.field)));
+    let typed_hours =
+        form.texts(HOURS).next().map_or(&*before.max_sign_in_hours, str::trim).to_owned();
+    paths.extend((typed_hours != before.max_sign_in_hours).then(|| HOURS.to_owned()));
+    // The service refuses -1, and names the range.
+    let max_sign_in_hours =
+        if typed_hours.is_empty() { 0 } else { typed_hours.parse().unwrap_or(-1) };
     if paths.is_empty() {
         return Ok(saved(&id, "sign-in"));
     }
@@ -174,6 +185,7 @@ pub(super) async fn change(
         organisation: Some(Organisation {
             id: id.clone(),
             sign_in_policy: Some(chosen),
+            max_sign_in_hours,
             ..Default::default()
         }),
         update_mask: Some(FieldMask { paths }),
@@ -190,9 +202,13 @@ pub(super) async fn change(
         let path = format!("/organisations/{id}/settings/sign-in");
         let keep =
             |return_to: ReturnTo, rule: &Rule| return_to.with(rule.field, form.text(rule.field));
-        let return_to = before.rules().iter().fold(ReturnTo::page(&path), keep);
+        let return_to =
+            before.rules().iter().fold(ReturnTo::page(&path), keep).with(HOURS, &typed_hours);
         return step_up(&gateway, &person, Problem::clone(problem), return_to).await;
     }
     let errors = rejection.explain(form_messages::SIGN_IN_POLICY)?;
-    Ok(page(errors.status(), SignInRules { chosen, errors, ..before }))
+    Ok(page(
+        errors.status(),
+        SignInRules { chosen, max_sign_in_hours: typed_hours, errors, ..before },
+    ))
 }

@@ -71,6 +71,7 @@ pub(super) async fn apply(
             return Ok(Some(wanted.refuse("access_denied", NO_ACCESS)));
         }
         client.policy = client.policy.and(api.policy);
+        wanted.api_max_age = wanted.api_max_age.into_iter().chain(api.loosest_max_age()).min();
         if wanted.is_for_one && !api.has_more_access && !client.has_more_access {
             let is_usable = |id: &str| api.access.iter().any(|it| it.organisation_id == id);
             client.access.retain(|it| is_usable(&it.organisation_id));

@@ -140,14 +140,14 @@ async fn a_person_signs_in_again_if_the_application_wants_that(test_infra: TestI
     let mut scene = Scene::set(test_infra).await;
     let nobody = scene.fixture.open_id().authorise(request()).await.unwrap().into_inner();
     assert_eq!(nobody.application_display_name, "Portal");
-    assert_eq!(nobody.next, Some(Next::SignIn(SignInNeeded { again: false })));
+    assert_eq!(nobody.next, Some(Next::SignIn(SignInNeeded { again: false, max_age: None })));
 
     let aged = |seconds: i64| AuthoriseRequest {
         max_age: Some(prost_types::Duration { seconds, nanos: 0 }),
         ..request()
     };
     let login = AuthoriseRequest { prompt: "login".to_owned(), ..request() };
-    let again = Next::SignIn(SignInNeeded { again: true });
+    let again = Next::SignIn(SignInNeeded { again: true, max_age: None });
     scene.fixture.pass(Duration::minutes(20));
     scene.code(aged(10_000)).await;
     for request in [aged(600), aged(0), login] {
@@ -233,7 +233,10 @@ async fn an_application_can_expect_one_person(test_infra: TestInfra) {
 
     scene.browser = scene.sign_in_stranger().await;
     assert_eq!(error(&scene, silent.clone()).await, "login_required");
-    assert_eq!(scene.next(expecting.clone()).await, Next::SignIn(SignInNeeded { again: true }));
+    assert_eq!(
+        scene.next(expecting.clone()).await,
+        Next::SignIn(SignInNeeded { again: true, max_age: None })
+    );
     let signed_in_since = Some(api::timestamp(scene.fixture.test_infra.infra.clock.now()));
     let returned = AuthoriseRequest { signed_in_since, ..expecting };
     assert_eq!(error(&scene, returned).await, "login_required", "the wrong person has signed in");

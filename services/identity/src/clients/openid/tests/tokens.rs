@@ -149,7 +149,10 @@ async fn an_application_can_ask_for_single_claims(test_infra: TestInfra) {
     let Next::Error(refusal) = scene.next(asking("name")).await else { panic!("no error") };
     assert_eq!(refusal.error, "invalid_request");
     let other = r#"{"id_token": {"sub": {"value": "another person"}}}"#;
-    assert_eq!(scene.next(asking(other)).await, Next::SignIn(SignInNeeded { again: true }));
+    assert_eq!(
+        scene.next(asking(other)).await,
+        Next::SignIn(SignInNeeded { again: true, max_age: None })
+    );
     let this = other.replace("another person", &known.sub);
     scene.code(asking(&this)).await;
 }
