@@ -105,6 +105,8 @@ struct ApplicationForm {
     organisation_needed: bool,
     /// True if the organisations below can see and use the application. `None` if the form does not say it.
     for_organisations_below: Option<bool>,
+    /// True if a new application is for all customers, and so belongs to the platform.
+    is_for_customers: bool,
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
@@ -139,8 +141,10 @@ impl ApplicationForm {
     fn read(form: &Form) -> Self {
         let is_ticked = |name: &str| !form.text(name).is_empty();
         // The form for a new application asks one question for both settings.
-        let is_used_below = read_yes_or_no(form, "used_below");
+        let is_for_customers = form.text("used_below") == "customers";
+        let is_used_below = read_yes_or_no(form, "used_below").or(is_for_customers.then_some(true));
         Self {
+            is_for_customers,
             display_name: form.text("display_name").trim().to_owned(),
             redirect_urls: form.text("redirect_urls").to_owned(),
             callback_hosts: form.text("callback_hosts").to_owned(),
@@ -183,6 +187,7 @@ impl ApplicationForm {
             limited: application.limited,
             organisation_needed: application.organisation_needed,
             for_organisations_below: application.for_organisations_below,
+            is_for_customers: false,
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),

@@ -90,9 +90,11 @@ pub(crate) async fn apply_example(
     // It is the same at each start, so that one can finish what an interrupted one has begun.
     let key = SealKey::derive(settings.secret_key.expose_secret().as_bytes(), "example");
     let secret = key.seal(Sealed { id: Uuid::nil(), generation: 1 });
+    let back_office_secret = key.seal(Sealed { id: Uuid::max(), generation: 1 });
     let variables = |name: &str| match name {
         "USHER_PUBLIC_URL" => Some(public_url.to_owned()),
         "OPERATIONS_SECRET" => Some(secret.clone()),
+        "BACK_OFFICE_SECRET" => Some(back_office_secret.clone()),
         name => std::env::var(name).ok(),
     };
     let ids = applier.apply(path, &variables, false, &mut std::io::sink()).await?;
@@ -106,6 +108,9 @@ pub(crate) async fn apply_example(
         ));
         named::print_guide(&file);
         service::print_line(format!("\n  Their password is          {PASSWORD}\n"));
+        if file.contains("BACK_OFFICE_SECRET") {
+            service::print_line(format!("  BACK_OFFICE_SECRET={back_office_secret}\n"));
+        }
     } else {
         act(&mut applier.0, secret.clone(), owner_password).await.map_err(describe)?;
         service::print_line(format!("Open {public_url} in your browser, and sign in as\n"));

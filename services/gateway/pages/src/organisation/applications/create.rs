@@ -12,7 +12,8 @@ use gateway_web::{
     http::{clients::Gateway, problem::Problem},
     page, translate_with,
 };
-use kernel::Permission;
+use kernel::{Permission, Uuid};
+use service::Auth;
 
 use super::{
     ApplicationForm, audience,
@@ -29,6 +30,8 @@ use crate::{form_messages, tabs::Tabs};
 struct New {
     tabs: Tabs,
     typed: ApplicationForm,
+    /// True if the form is an organisation's, and the person could add the application to the platform instead.
+    offers_customers: bool,
     own_access: CreatorAccess,
     /// True if the application can keep no secret. Nobody can change this later.
     public: bool,
@@ -59,6 +62,17 @@ pub(super) struct Secrets {
     pub callback_secret: String,
     /// The sentence about the creator's access, if they have asked for it.
     pub access_notice: Option<String>,
+    /// True if a secret was replaced, and false for a new application.
+    pub is_rotation: bool,
+}
+
+impl Secrets {
+    /// Returns true if the person has a use for the webhook secret now. Otherwise it is folded away.
+    fn needs_callback_secret(&self) -> bool {
+        let Application { callback_hosts, access_url, changes_url, .. } = &self.application;
+        self.is_rotation
+            || !(callback_hosts.is_empty() && access_url.is_empty() && changes_url.is_empty())
+    }
 }
 
 /// `GET /organisations/{id}/applications/new`: shows the form.
@@ -87,6 +101,7 @@ pub(super) async fn show(
     let own_access = CreatorAccess::read(&gateway, &person, &tabs, true).await?;
     let example = ExampleButton::new(&gateway, &id).filter(|_| others.is_empty());
     let content = New {
+        offers_customers: offers_customers(&gateway, &person, &tabs).await?,
         tabs,
         typed,
         own_access,
@@ -112,11 +127,12 @@ pub(super) async fn create(
     let client_id = form.text("client_id").trim().to_owned();
     let public = !form.text("public").is_empty();
     let wants_access = !form.text("own_access").is_empty();
-    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
+    let owner_id = if typed.is_for_customers { Uuid::nil().to_string() } else { id.clone() };
+    let owner_tabs = Tabs::read(&gateway, &person, &owner_id, "applications").await?;
     let others = list_possible_apis(&gateway, &person, &id).await?;
     let request = CreateApplicationRequest {
         client_id: client_id.clone(),
-        organisation_id: id.clone(),
+        organisation_id: owner_id,
         display_name: typed.display_name.clone(),
         redirect_urls: lines(&typed.redirect_urls),
         callback_hosts: lines(&typed.callback_hosts),
@@ -163,13 +179,14 @@ pub(super) async fn create(
                     "application",
                     &application.display_name,
                 ),
-                tabs,
+                tabs: owner_tabs,
                 application,
                 others,
                 issuer: gateway.public_url.to_string(),
                 client_secret,
                 callback_secret,
                 access_notice,
+                is_rotation: false,
             };
             return Ok(page(StatusCode::CREATED, content));
         }
@@ -178,10 +195,12 @@ pub(super) async fn create(
     let errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
         typed.add_errors(problem, errors)
     })?;
+    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
     let own_access = CreatorAccess::read(&gateway, &person, &tabs, wants_access).await?;
     let content = New {
+        offers_customers: offers_customers(&gateway, &person, &tabs).await?,
         tabs,
         typed,
         own_access,
@@ -193,4 +212,9 @@ pub(super) async fn create(
         example: None,
     };
     Ok(page(content.errors.status(), content))
+}
+
+async fn offers_customers(gateway: &Gateway, person: &Auth, tabs: &Tabs) -> Result<bool, Problem> {
+    Ok(!tabs.is_platform
+        && gateway.allows_at_platform(person.clone(), Permission::ApplicationsManage).await?)
 }

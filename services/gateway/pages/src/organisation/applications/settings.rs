@@ -370,6 +370,7 @@ async fn make_secret(
         client_secret,
         callback_secret,
         access_notice: None,
+        is_rotation: true,
     };
     Ok(page(StatusCode::OK, content))
 }

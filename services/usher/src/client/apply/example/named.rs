@@ -20,6 +20,8 @@ pub(crate) enum NamedExample {
     Hospitals,
     /// Staff invitations.
     Staff,
+    /// Software as a service, for independent customers.
+    Saas,
 }
 
 impl NamedExample {
@@ -30,6 +32,7 @@ impl NamedExample {
             Self::Holding => include_str!("../../../../../../deploy/examples/holding.toml"),
             Self::Hospitals => include_str!("../../../../../../deploy/examples/hospitals.toml"),
             Self::Staff => include_str!("../../../../../../deploy/examples/staff.toml"),
+            Self::Saas => include_str!("../../../../../../deploy/examples/saas.toml"),
         }
     }
 }
