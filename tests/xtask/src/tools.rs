@@ -90,6 +90,18 @@ const TOOLS: &[Tool] = &[
     )]),
     Tool::new("Auth.js", Scope::Clients, &[NPM])
         .with(&[("USHER_TEST_AUTHJS", NodeModules("@auth/express", "0.12.3", &["express@5.3.0"]))]),
+    Tool::new("Next.js", Scope::Clients, &[NPM]).with(&[(
+        "USHER_TEST_NEXTJS",
+        NodeModules(
+            "next",
+            "16.5.3",
+            &["next-auth@5.0.0-beta.32", "react@19.3.1", "react-dom@19.3.1"],
+        ),
+    )]),
+    Tool::new("grpc-js", Scope::Clients, &[NPM]).with(&[(
+        "USHER_TEST_GRPC_JS",
+        NodeModules("@grpc/grpc-js", "1.14.7", &["@grpc/proto-loader@0.8.1"]),
+    )]),
     Tool::new("oidc-client-ts", Scope::Clients, &[NPM]).with(&[(
         "USHER_TEST_OIDC_CLIENT_TS",
         Npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js"),

@@ -157,6 +157,11 @@ async fn the_secret_of_a_new_application_is_shown_once() {
     // The form proposes that organisations below cannot use the application.
     let new = browse_signed_in(&double.gateway, path).await;
     new.says("name=\"used_below\" value=\"no\" checked");
+    new.says("All your customers");
+    submit_signed_in(&double.gateway, path, "display_name=Wiki&used_below=customers").await;
+    let asked = double.last_request::<CreateApplicationRequest>();
+    assert_eq!(asked.organisation_id, kernel::Uuid::nil().to_string());
+    assert!(asked.organisation_needed && asked.for_organisations_below == Some(true));
     for (answer, is_below) in [("yes", true), ("no", false)] {
         submit_signed_in(&double.gateway, path, &format!("{form}&used_below={answer}")).await;
         let request = double.last_request::<CreateApplicationRequest>();

@@ -5,10 +5,12 @@
 
 mod authlib;
 mod defaults;
+mod edge;
 mod generated;
 mod oauth2_proxy;
 mod oidc_client_ts;
 mod recipes;
+mod saas;
 
 use serde_json::json;
 use stories::{Client, Platform};

@@ -5,6 +5,7 @@ mod example;
 mod holding;
 mod hospitals;
 mod portals;
+mod saas;
 mod schools;
 mod staff;
 mod window;

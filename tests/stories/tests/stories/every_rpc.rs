@@ -318,6 +318,9 @@ async fn every_service_reports_its_health_and_its_schema() {
     };
     use tonic_reflection::pb::v1alpha;
     let platform = Platform::on_sqlite().await;
+    let keys = api::identity::v1::key_service_client::KeyServiceClient::new(platform.identity());
+    let mut keys = keys.send_compressed(tonic::codec::CompressionEncoding::Gzip);
+    keys.get_key_set(api::identity::v1::GetKeySetRequest {}).await.expect("gzip is accepted");
     for channel in [platform.identity(), platform.organisation(), platform.notification()] {
         // The health status follows the readiness within a second.
         eventually("it is serving", async || {
@@ -337,7 +340,7 @@ async fn every_service_reports_its_health_and_its_schema() {
         let answer = answers.expect("an answer").into_inner().message().await.expect("an answer");
         let answer = format!("{answer:?}");
         assert!(answer.contains("usher.organisation.v1.InvitationService"), "{answer}");
-        assert!(answer.contains("grpc.health.v1.Health"), "{answer}");
+        assert!(answer.contains("grpc.health.v1.Health") && !answer.contains("OpenId"), "{answer}");
 
         let list = v1alpha::server_reflection_request::MessageRequest::ListServices(String::new());
         let asking =

@@ -11,6 +11,7 @@ mod invitee;
 mod just_joined;
 mod lost_access;
 pub mod many_apis;
+mod organisation_menu;
 mod own_access;
 mod prompts;
 mod refused_grants;

@@ -417,6 +417,19 @@ async fn administrators_see_nobody_from_above(test_infra: TestInfra) {
     assert_eq!(scene.explain(&admin, ada, school).await.grounds, Some(Grounds::default()));
     assert!(scene.diagnose(owner).await.is_empty());
     assert_eq!(scene.diagnose(&admin).await, [NoMembership]);
+    let list = async |by: &Account, include_inherited: bool| {
+        let request = ListApplicationAccessRequest {
+            application_id: scene.application.clone(),
+            organisation_id: school.clone(),
+            include_inherited,
+            ..Default::default()
+        };
+        by.applications().list_application_access(request).await.unwrap().into_inner().access
+    };
+    assert!(list(&admin, true).await.is_empty() && list(owner, false).await.is_empty());
+    let [from_above] = &list(owner, true).await[..] else { panic!("one entry") };
+    assert!(from_above.is_inherited && from_above.etag.is_empty());
+    assert!(from_above.organisation_id == *trust && from_above.roles == ["head"]);
     fixture.grant(ada, id(school), &["user"]).await;
     assert!(scene.diagnose(&admin).await.is_empty());
 

@@ -50,11 +50,14 @@ async fn the_device_grant_asks_each_time_and_has_the_rules_of_any_sign_in() {
     let plain = scene.register_for_ada(json!({})).await;
     assert_eq!(error_of(&scene.call(&plain, "device", &OPENID).await), "unauthorized_client");
     let tool = scene.register(json!({ "device_grant": true, "organisation_needed": true })).await;
-    assert_eq!(error_of(&scene.call(&tool, "device", &[]).await), "invalid_scope");
 
     let started = scene.start_device(&tool, &OPENID).await;
     let code = &started.device_code;
-    assert_eq!(error_of(&scene.poll(&tool, code).await), "authorization_pending");
+    // Go's x/oauth2 sends each poll twice.
+    for _ in 0..2 {
+        assert_eq!(error_of(&scene.poll(&tool, code).await), "authorization_pending");
+    }
+    scene.pass(Duration::seconds(3)).await;
     assert_eq!(error_of(&scene.poll(&tool, code).await), "slow_down");
     assert_eq!(scene.confirm(&started.path).await.status, 403, "Ada has no access");
     for organisation in [&scene.trust, &scene.school] {
@@ -273,4 +276,45 @@ async fn a_devices_codes_outlast_a_change_of_the_secret_key() {
     };
     eventually("the other services know the new key", is_approved).await;
     assert_eq!(scene.poll(&tool, &started.device_code).await.json()["scope"], "openid");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_are_invited_to_a_tool_or_its_api_and_need_no_openid() {
+    let scene = Scene::set().await;
+    let applications = format!("/api/organisations/{}/applications", scene.trust);
+    let register = async |mut settings: Value| {
+        settings["assign_on_invite"] = json!(true);
+        let created = scene.owner.post(&applications, &settings).await.expect(201);
+        Application {
+            id: text(&created["application"]["id"]),
+            secret: text(&created["client_secret"]),
+        }
+    };
+    let api = register(json!({"display_name": "Invoices"})).await;
+    let apis = json!([{"application_id": api.id}]);
+    let tool =
+        register(json!({"display_name": "Reports", "device_grant": true, "apis": apis})).await;
+    let refused = scene.invite(&scene.owner, "bob@example.com", &api, &[]).await;
+    assert_eq!(refused.reason(), "APPLICATION_WITHOUT_REDIRECT");
+    let setting = json!({"access_from_api": true});
+    scene.owner.patch(&format!("/api/applications/{}", tool.id), &setting).await.expect(200);
+
+    let staff = scene.platform.anonymous().sign_in_at_the_page(stories::OWNER, PASSWORD).await;
+    let form = scene.owner.open_with_cookie(&format!("/invite/{}", scene.school), &staff).await;
+    for (email, application, name) in
+        [("bob@example.com", &api, "Invoices"), ("eve@example.com", &tool, "Reports")]
+    {
+        assert!(form.contains(&application.id), "{name}");
+        scene.invite(&scene.owner, email, application, &[]).await.expect(201);
+        let link = scene.platform.link_mailed_to(email).await;
+        let (status, page) = scene.platform.anonymous().enrol(&link, "Bo", PASSWORD).await;
+        assert!(status == 200 && page.contains(name), "{page}");
+    }
+
+    scene.grant(&tool, &scene.trust, "user").await;
+    let started = scene.start_device(&tool, &[]).await;
+    scene.confirm(&started.path).await;
+    let tokens = scene.poll(&tool, &started.device_code).await.json();
+    assert_eq!(tokens.get("id_token"), None);
+    assert_eq!(scene.introspect(&tool, &text(&tokens["access_token"])).await["active"], true);
 }

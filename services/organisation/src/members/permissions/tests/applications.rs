@@ -98,7 +98,25 @@ async fn a_permission_of_an_application_holds_where_the_access_is_active(test_in
     }
     // An application learns nothing about the others.
     assert!(!ask(&fixture.application_for(&ada, &school), &ada, &school, &read).await.unwrap());
-    for wrong in ["payroll:payslips.read", &format!("{payroll}:payslips")] {
+    let list = ListSubjectPermissionsRequest {
+        organisation_id: school.clone(),
+        application_id: payroll.clone(),
+        ..Default::default()
+    };
+    for (by, count) in [(&ada, 1), (&fixture.application_for(&ada, &school), 0)] {
+        let listed = by.permissions().list_subject_permissions(list.clone()).await.unwrap();
+        assert_eq!(listed.into_inner().permissions.len(), count);
+    }
+    let typo = CheckPermissionRequest {
+        organisation_id: school.clone(),
+        permission: format!("{payroll}:payslip.read"),
+        ..Default::default()
+    };
+    for (by, learns_it) in [(&checker, true), (&fixture.application_for(&ada, &school), false)] {
+        let answer = by.permissions().check_permission(typo.clone()).await.unwrap();
+        assert_eq!(answer.into_inner().is_unknown, learns_it);
+    }
+    for wrong in ["pay+roll:payslips.read", &format!("{payroll}:payslips")] {
         assert_eq!(violations(ask(&checker, &ada, &school, wrong).await), ["permission"]);
     }
 
