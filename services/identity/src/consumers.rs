@@ -8,7 +8,7 @@ use bus::Queue;
 use db::DbErr;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use sea_orm::EntityTrait as _;
+use sea_orm::{ColumnTrait as _, QueryFilter as _};
 use service::{Consumer, HandlerError, Message};
 
 use crate::{Identity, accounts::users::removal::unused_accounts, entity::user};
@@ -61,8 +61,10 @@ async fn mark_handled(identity: &Identity, queue: &Queue, event: Uuid) -> Result
 
 /// Removes a user who waits for that. Without an invitation, such a person gets no other email about their account.
 pub(crate) async fn settle(identity: &Identity, id: Uuid) -> Result<(), DbErr> {
-    let user = user::Entity::find_by_id(id).one(identity.database.read()).await?;
-    if let Some(user) = user.filter(|user| user.expiry_mailed_at.is_some()) {
+    let waiting = unused_accounts::candidates(identity.clock.now())
+        .filter(user::Column::Id.eq(id))
+        .filter(user::Column::ExpiryMailedAt.is_not_null());
+    if let Some(user) = waiting.one(identity.database.read()).await? {
         unused_accounts::remove(identity, &user).await?;
     }
     Ok(())

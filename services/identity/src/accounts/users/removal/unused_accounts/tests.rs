@@ -12,6 +12,8 @@ testkit::on_both_databases!(
     a_person_who_knows_gets_no_second_email,
     a_new_invitation_wins,
     #[long_on_postgres]
+    no_email_removes_an_account_that_holds_a_scim_user,
+    #[long_on_postgres]
     a_dry_run_changes_nothing,
     many_instances_send_one_email,
     #[long]
@@ -175,4 +177,16 @@ async fn further_emails_are_queued_as_earlier_ones_leave(test_infra: TestInfra) 
     assert_eq!(done_and_left().await, (false, 1));
     fixture.pass(Duration::hours(1));
     assert_eq!(done_and_left().await, (true, 0), "lost emails hold up no others");
+}
+
+async fn no_email_removes_an_account_that_holds_a_scim_user(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let ada = invite(&fixture, "ada@example.com").await;
+    let as_given_up = Entity::update_many()
+        .col_expr(Column::InvitedAt, Expr::value(crate::entity::scim_user::STAND_IN_INVITED_AT))
+        .col_expr(Column::ExpiryMailedAt, Expr::col(Column::CreatedAt))
+        .filter(Column::Status.eq(Status::Invited));
+    as_given_up.exec(fixture.database.write()).await.unwrap();
+    settle(&fixture, &ada).await;
+    assert_eq!(status(&fixture, &ada).await, UserStatus::Invited);
 }
