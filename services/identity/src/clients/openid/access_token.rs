@@ -66,7 +66,9 @@ impl AudienceAccess {
         let mut api = if audience == holder.id {
             Some(holder.clone())
         } else if let Some(api) = client::find(identity, named.narrow(terms).request()).await? {
-            named.admit(identity, api, terms, |api| api.accepts_strength_of(session)).await?
+            named
+                .admit(identity, api, terms, Some(session), |api| api.accepts_strength_of(session))
+                .await?
         } else {
             None
         };

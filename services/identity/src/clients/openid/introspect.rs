@@ -110,7 +110,8 @@ async fn answer(
     let terms = GrantTerms::of(&session);
     let holder = match other.unwrap_or(Ok(client)) {
         Ok(holder) => {
-            named.admit(identity, holder, terms, |it| it.admits(identity, &session)).await?
+            let admits = |holder: &Client| holder.admits(identity, &session);
+            named.admit(identity, holder, terms, Some(&session), admits).await?
         }
         Err(Error::TokenInvalid) => None,
         Err(error) => return Err(error),
@@ -209,7 +210,7 @@ async fn introspect_service_token(
     };
     let request = GetClientRequest { client_id, client_secret, ..named.narrow(terms).request() };
     let client = authenticate_confidential(identity, request).await?;
-    let client = named.admit(identity, client, terms, |it| !it.access.is_empty()).await?;
+    let client = named.admit(identity, client, terms, None, |it| !it.access.is_empty()).await?;
     let Some(mut client) = client else { return Ok(IntrospectTokenResponse::default()) };
     if token.organisation_id.is_some() {
         client.retain_held_roles();

@@ -103,7 +103,8 @@ impl Target {
         let terms = self.terms(holder, session);
         let api = self.read(identity, holder, named.narrow(terms).request()).await?;
         let Some(api) = api else { return Ok(None) };
-        named.admit(identity, api, terms, |it| self.find_obstacle(it, session).is_none()).await
+        let admits = |api: &Client| self.find_obstacle(api, session).is_none();
+        named.admit(identity, api, terms, Some(session), admits).await
     }
 
     /// Returns the terms of a sign-in at the API. Access from it counts only where the sign-in's client can be used.

@@ -8,7 +8,7 @@ use super::{
     client::{self, Client},
     terms::GrantTerms,
 };
-use crate::{Identity, error::Error};
+use crate::{Identity, entity::client_session, error::Error};
 
 /// Size of the claim `organisations` in an access token. Many proxies refuse a header above 8 KiB.
 const MAX_ORGANISATIONS_BYTES: usize = 4 * 1024;
@@ -74,12 +74,13 @@ impl NamedOrganisation {
     /// Returns a client that was read with [`Self::narrow`], if it admits the token with these terms.
     ///
     /// Naming an organisation changes neither this verdict nor the flat roles. If the access there does not settle
-    /// them, a remote call reads all access.
+    /// them, a remote call reads all access. A service account's token has no `sign_in`.
     pub(super) async fn admit(
         self,
         identity: &Identity,
         mut client: Client,
         terms: GrantTerms,
+        sign_in: Option<&client_session::Model>,
         admits: impl Fn(&Client) -> bool + Send,
     ) -> Result<Option<Client>, Error> {
         let is_admitted = admits(&client);
@@ -88,7 +89,10 @@ impl NamedOrganisation {
             return Ok(is_admitted.then_some(client));
         }
         let whole = Box::pin(client::find(identity, terms.request())).await?;
-        let Some(whole) = whole.filter(admits) else { return Ok(None) };
+        let Some(mut whole) = whole.filter(admits) else { return Ok(None) };
+        if let Some(sign_in) = sign_in {
+            whole.retain_access_of(sign_in);
+        }
         client.roles = whole.roles;
         client.policy = whole.policy;
         Ok(Some(client))

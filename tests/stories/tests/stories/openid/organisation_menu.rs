@@ -99,7 +99,9 @@ async fn a_root_limits_the_age_of_sign_ins_and_other_roots_are_unaffected() {
     let at_school = customers.sign_in_for(&scene.school, "offline_access").await;
     let at_globex = customers.sign_in_for(globex, "offline_access").await;
     let anywhere = scene.sign_in(wiki, "scope=openid+organisations+offline_access").await;
-    let open = scene.register_for_ada(json!({"open": true, "id_token_claims": true})).await;
+    let open = scene
+        .register_for_ada(json!({"open": true, "id_token_claims": true, "jwt_access_tokens": true}))
+        .await;
     let as_editor = scene.sign_in(&open, "scope=openid+profile+offline_access").await;
     assert!(claims_of(&as_editor.id)["roles"].to_string().contains("editor"));
 
@@ -113,6 +115,9 @@ async fn a_root_limits_the_age_of_sign_ins_and_other_roots_are_unaffected() {
     assert!(left[0]["id"] == *globex && left[1].is_null(), "{left}");
     let without_roles = Tokens::of(&scene.refresh(&open, &as_editor).await);
     assert_eq!(claims_of(&without_roles.id)["roles"], json!([]));
+    let naming = [("token", without_roles.access.as_str()), ("organisation", "unknown")];
+    let named = scene.call(&open, "introspect", &naming).await.json();
+    assert!(named["active"] == true && !named.to_string().contains("editor"), "{named}");
 
     customers.sign_in_for(globex, "profile").await;
     let for_school = request(wiki, &format!("scope=openid&organisation={}", scene.school));
