@@ -67,7 +67,7 @@ pub(crate) async fn get(
     organisation.allows_join_links = service.allows_join_links;
     organisation.may_set_platform_attributes =
         organisation.root && platform_attributes::may_write(&rights);
-    organisation.may_reserve_roles = organisation.root && reservation::may_change(&rights);
+    organisation.may_reserve_roles = organisation.root && reservation::may_change(call, &rights);
     organisation.may_manage_sso =
         organisation.allows_own_sso && rights.pass_check(Permission::SsoManage);
     organisation.may_suspend =

@@ -128,7 +128,7 @@ pub(crate) async fn plan(
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
     plan.ending = bindings.ending(connection, id, &plan.left()).await?;
     refuse(service, call, connection, &plan).await?;
-    plan.require_to_change_reservation(&at_new)?;
+    plan.require_to_change_reservation(call, &at_new)?;
     // The members of the moved organisations get the permissions of these roles there.
     let grantor = Grantor { kind: call.grantor_kind(), rights: &at_new, to_self: false };
     for (old, new) in exchanged_roles(connection, &plan).await? {

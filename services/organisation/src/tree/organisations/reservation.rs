@@ -1,4 +1,6 @@
 //! Only the platform changes which roles are reserved in a root, or which organisations that covers.
+//!
+//! A back office does neither, because it could lift a reservation and then grant the role.
 
 use db::DbErr;
 use kernel::{Fields, Uuid};
@@ -8,20 +10,22 @@ use crate::{
     directory_groups::group_mappings::moved_subtree,
     domain::{
         permission::Permission,
-        rights::{Denied, Rights},
+        rights::{Denied, GrantorKind, Rights},
         role::RoleKey,
     },
     entity::{organisation, role},
     error::Error,
-    foundation::change::Change,
+    foundation::{call::Call, change::Change},
     shared_rules::approvals::reassignment,
 };
 
 pub(super) const FIELD: &str = "organisation.reserved_roles";
 
 /// Returns true if a caller with these rights at a root may change its reserved roles.
-pub(super) fn may_change(rights: &Rights) -> bool {
-    !rights.archived && rights.allow_from(1, Permission::OrganisationsUpdate)
+pub(super) fn may_change(call: &Call, rights: &Rights) -> bool {
+    call.grantor_kind() != GrantorKind::BackOffice
+        && !rights.archived
+        && rights.allow_from(1, Permission::OrganisationsUpdate)
 }
 
 /// Takes the locks for a change, so that each grant and each deletion of a role comes before or after it.
@@ -34,6 +38,7 @@ pub(crate) async fn lock(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
 /// Checks the keys for a locked organisation, and returns the text to store. Anybody may send the present ones.
 pub(super) async fn plan(
     change: &Change<'_>,
+    call: &Call,
     rights: &Rights,
     found: &organisation::Model,
     keys: &[RoleKey],
@@ -44,9 +49,9 @@ pub(super) async fn plan(
     let roles = role::find(change, role::assignable_at(found.id), FIELD, keys).await?;
     let roles = roles.map_err(Error::Invalid)?;
     let stored = roles.to_string();
-    if stored != found.reserved_roles && !may_change(rights) {
-        let why =
-            "changing reserved_roles needs the permission organisations.update at the platform";
+    if stored != found.reserved_roles && !may_change(call, rights) {
+        let why = "changing reserved_roles needs the permission organisations.update at the platform, \
+            and is closed to the scope administrators.appoint";
         return Err(Denied::Reservation(why).into());
     }
     Ok(stored)
@@ -67,8 +72,13 @@ impl MovePlan {
     }
 
     /// Keeps an owner of two roots from granting a role in one, and moving its holders to where it is reserved.
-    pub(super) fn require_to_change_reservation(&self, at_new: &Rights) -> Result<(), Denied> {
-        let is_staff = at_new.allow_from(at_new.depth, Permission::OrganisationsMove);
+    pub(super) fn require_to_change_reservation(
+        &self,
+        call: &Call,
+        at_new: &Rights,
+    ) -> Result<(), Denied> {
+        let is_staff = call.grantor_kind() != GrantorKind::BackOffice
+            && at_new.allow_from(at_new.depth, Permission::OrganisationsMove);
         if self.changes_reservation() && !is_staff {
             let why = "only the platform can move an organisation into or out of a root with reserved roles";
             return Err(Denied::Reservation(why));

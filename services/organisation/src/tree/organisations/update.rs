@@ -178,7 +178,7 @@ pub(crate) async fn update(
         columns.push(plan_attributes(&rights, &found, &attributes, is_billing)?);
     }
     if let Some(keys) = &reserved {
-        let stored = reservation::plan(&change, &rights, &found, keys).await?;
+        let stored = reservation::plan(&change, call, &rights, &found, keys).await?;
         columns.push((Column::ReservedRoles, stored.into()));
     }
     if !db::etag_matches(&expected, found.version) {

@@ -16,6 +16,7 @@ async fn a_back_office_appoints_administrators_and_services_get_true_answers() {
     permission_checks_tell_the_truth(&example).await;
     let back_office = example.service_account("back-office").await;
     it_appoints_no_owner_and_no_staff(&example, &back_office).await;
+    its_join_link_needs_an_invitable_role(&example, &back_office).await;
     an_acceptance_needs_the_scope(&example, &back_office).await;
 }
 
@@ -33,6 +34,12 @@ async fn it_appoints_no_owner_and_no_staff(example: &Example, back_office: &Clie
     let root = format!("/api/organisations/{acme}");
     owner.patch(&root, &json!({"reserved_roles": ["approver"]})).await.expect(200);
     assert_eq!(back_office.try_invite(acme, SOPHIE, "approver").await.status, 403);
+    let lifted = back_office.patch(&root, &json!({"reserved_roles": []})).await;
+    assert_eq!(lifted.reason(), "ROLES_RESERVED");
+    let branch = owner.create_organisation("Branch", Some(acme)).await;
+    let other = owner.create_organisation("Other", None).await;
+    let moving = format!("/api/organisations/{branch}/move-preview?new_parent_id={other}");
+    assert_eq!(back_office.get(&moving).await.reason(), "ROLES_RESERVED");
     let permissions = [
         "organisations.read",
         "members.read",
@@ -65,6 +72,31 @@ async fn it_appoints_no_owner_and_no_staff(example: &Example, back_office: &Clie
     let listed = back_office.get(&format!("{root}/join-links")).await.expect(200).to_string();
     assert!(listed.contains("guest") && !listed.contains("/join/"), "{listed}");
     owner.patch(&membership, &json!({"roles": ["admin"]})).await.expect(200);
+}
+
+async fn its_join_link_needs_an_invitable_role(example: &Example, back_office: &Client) {
+    let owner = example.owner().await;
+    let acme = example.id("organisations.acme");
+    let root = format!("/api/organisations/{acme}");
+    let visitor =
+        json!({"key": "visitor", "permissions": ["organisations.read"], "invitable": true});
+    let role = owner.post(&format!("{root}/roles"), &visitor).await.expect(201);
+    let link = json!({"roles": ["visitor"], "allowed_domains": ["acme.example"]});
+    let link = back_office.post(&format!("{root}/join-links"), &link).await.expect(201);
+    let url = link["url"].as_str().expect("a URL");
+    Client::anonymous(&owner.url("")).submit(url, &[("email", "tom@acme.example")]).await;
+    let invitation = eventually("the visitor's invitation", async || {
+        let listed = owner.get(&format!("{INVITATIONS}?organisation_id={acme}")).await.expect(200);
+        let tom =
+            listed["invitations"].as_array()?.iter().find(|it| it["email"] == "tom@acme.example");
+        tom?["id"].as_str().map(str::to_owned)
+    })
+    .await;
+
+    let role = format!("/api/roles/{}", role["id"].as_str().expect("an id"));
+    owner.patch(&role, &json!({"invitable": false})).await.expect(200);
+    let shown = owner.get(&format!("{INVITATIONS}/{invitation}?view=full")).await.expect(200);
+    assert!(shown.to_string().contains("inviter_lost_right"), "{shown}");
 }
 
 async fn an_acceptance_needs_the_scope(example: &Example, back_office: &Client) {

@@ -40,9 +40,10 @@ impl AcceptanceContext {
         resolved.authorise(&grantor, until).ok()
     }
 
-    /// Returns the kind of grantor that an inviter is now. A service account may have lost its scope.
+    /// Returns the kind of grantor that an inviter is now. A service account may have lost its scope, which
+    /// never counts for a join link.
     pub(super) fn inviter_kind(&self, offer: &Model) -> GrantorKind {
-        match self.accounts.appointing.contains(&offer.inviter_id) {
+        match offer.join_link_id.is_none() && self.accounts.appointing.contains(&offer.inviter_id) {
             true => GrantorKind::BackOffice,
             false => offer.inviter_kind.into(),
         }
