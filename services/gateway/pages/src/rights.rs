@@ -21,6 +21,8 @@ use gateway_web::{
     translate, translate_with,
 };
 
+use crate::tabs::Tabs;
+
 /// Returns those of the organisations at which the reader lacks a permission. Unlike a refused call, this leaves no
 /// record in the audit log.
 pub(crate) async fn denied_at(
@@ -45,6 +47,14 @@ pub(crate) async fn denied_at(
         denied.extend(results.filter(|(_, allowed)| !allowed).map(|(id, _)| (*id).to_owned()));
     }
     Ok(denied)
+}
+
+/// Returns true if a role with this permission is within the reader's own. A customer's owner has the platform's
+/// permissions for that comparison, although no list shows them.
+pub(crate) fn covers(tabs: &Tabs, key: &str) -> bool {
+    let is_of_platform =
+        Permission::AT_PLATFORM.iter().any(|permission| permission.as_str() == key);
+    tabs.holds(key) || is_of_platform && !tabs.is_platform && tabs.may(Permission::OwnersManage)
 }
 
 /// Returns true for the identifier of the signed-in person, for whom granting has stricter rules.

@@ -334,14 +334,6 @@ impl Tabs {
         self.permissions.iter().any(|held| held.permission == key)
     }
 
-    /// Returns true if a role with this permission is within the person's own. A customer's owner has the platform's
-    /// permissions for that comparison, although no list shows them.
-    pub fn covers(&self, key: &str) -> bool {
-        let is_of_platform =
-            Permission::AT_PLATFORM.iter().any(|permission| permission.as_str() == key);
-        self.holds(key) || is_of_platform && !self.is_platform && self.may(Permission::OwnersManage)
-    }
-
     /// Refuses people without this permission (403), before they see a form that the service would refuse.
     pub fn require(&self, permission: Permission) -> Result<(), Problem> {
         self.may(permission).then_some(()).ok_or_else(forbidden)

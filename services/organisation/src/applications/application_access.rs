@@ -1,6 +1,7 @@
 //! Application access: the roles that members and invitees have in applications.
 
 pub(crate) mod check_credentials;
+mod entries;
 pub(crate) mod grant;
 mod inherited;
 mod invited;

@@ -207,6 +207,9 @@ fn allowing(
     subject: Uuid,
     now: Time,
 ) -> Condition {
+    if Permission::AT_PLATFORM.contains(&permission) && !rights.pass_check(permission) {
+        return Condition::all().add(Expr::value(false));
+    }
     let mut allowing = Condition::all();
     if !rights.allow(permission) {
         let permitted = reach::of_all(connection, subject, permission, now);

@@ -21,7 +21,7 @@ use service::Auth;
 use self::applications::applications;
 use crate::{
     form_messages,
-    rights::{list_roles, role_in_words},
+    rights::{covers, list_roles, role_in_words},
     tabs::Tabs,
 };
 
@@ -70,7 +70,7 @@ impl Ask {
         roles.retain(|role| {
             let is_held = own.as_ref().is_some_and(|own| own.roles.contains(&role.key));
             // A role that adds no permission is useless. One without any is for something outside Usher.
-            let adds_any = role.permissions.iter().any(|it| !tabs.covers(it));
+            let adds_any = role.permissions.iter().any(|it| !covers(&tabs, it));
             let is_asked = pending.iter().any(|it| asks_for_role(it, role));
             !is_held && !is_asked && (adds_any || role.permissions.is_empty())
         });

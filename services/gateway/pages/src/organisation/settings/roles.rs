@@ -17,7 +17,7 @@ use gateway_web::{
 use kernel::Permission;
 
 use super::Tabs;
-use crate::rights::{is_locked, role_in_words, role_name};
+use crate::rights::{covers, is_locked, role_in_words, role_name};
 
 /// The built-in roles that a root can replace by its own.
 pub(super) const REPLACEABLE: &[&str] = &["user", "approver"];
@@ -38,7 +38,8 @@ impl Roles {
         }
         // A suspension hides some of an owner's permissions, but they can still remove those from a role.
         let is_suspended_owner = !self.tabs.is_active() && self.tabs.may(Permission::OwnersManage);
-        let may_give = is_suspended_owner || role.permissions.iter().all(|it| self.tabs.covers(it));
+        let may_give =
+            is_suspended_owner || role.permissions.iter().all(|it| covers(&self.tabs, it));
         match (may_give && self.tabs.may(Permission::RolesManage), role.built_in) {
             (false, _) => None,
             (true, false) => Some(role.id.clone()),

@@ -1,6 +1,7 @@
 //! Checks of other people, and of the permissions that applications define.
 
 use api::organisation::v1::*;
+use kernel::Strength;
 use testkit::TestInfra;
 use tonic::Status;
 
@@ -103,7 +104,8 @@ async fn a_permission_of_an_application_holds_where_the_access_is_active(test_in
         application_id: payroll.clone(),
         ..Default::default()
     };
-    for (by, count) in [(&ada, 1), (&fixture.application_for(&ada, &school), 0)] {
+    let managing = |application| fixture.managing(application, &ada, &school, Strength::Strong);
+    for (by, count) in [(&ada, 1), (&managing(&payroll), 1), (&managing(&other), 0)] {
         let listed = by.permissions().list_subject_permissions(list.clone()).await.unwrap();
         assert_eq!(listed.into_inner().permissions.len(), count);
     }

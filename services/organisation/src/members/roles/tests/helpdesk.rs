@@ -98,13 +98,14 @@ async fn a_role_with_all_earlier_permissions_still_makes_owners(test_infra: Test
     let ada = fixture.member("ada@example.com", &root, &["director"]).await;
     invite(&ada, &root, "eve@example.com", &["owner"]).await.unwrap();
 
-    // Lists decide like checks.
+    // Lists decide like checks: a permission of the platform is false at a customer's root.
+    assert!(!fixture.allows(&ada, &root, "users.support").await);
     let permission = "users.support".to_owned();
     let permitted =
         ListPermittedOrganisationsRequest { permission: permission.clone(), ..Default::default() };
     let permitted = ada.permissions().list_permitted_organisations(permitted).await.unwrap();
-    assert_eq!(permitted.into_inner().organisation_ids, [root]);
+    assert_eq!(permitted.into_inner().organisation_ids, [""; 0]);
     let request = ListOrganisationsRequest { permission, recursive: true, ..Default::default() };
     let listed = ada.organisations().list_organisations(request).await.unwrap().into_inner();
-    assert_eq!(listed.organisations.len(), 1);
+    assert_eq!(listed.organisations, []);
 }
