@@ -22,14 +22,19 @@ use api::{
 };
 use db::DbErr;
 use kernel::{Duration, Time, Uuid};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Expr,
+};
 use service::{Caller, Timer};
 use tokio::{sync::Mutex, time::Instant};
 
 use crate::{
     Identity,
     entity::{
+        directory,
         former_user::{RemovalReason, remove_user},
+        scim_user,
         user::{self, Column, Entity, Model, Status},
     },
     error::Error,
@@ -143,8 +148,16 @@ pub(crate) async fn run(identity: &Identity, dry_run: bool) -> Result<Disposal, 
 }
 
 /// Selects the accounts that never enrolled, and for which no invitation can be under way.
+///
+/// One that holds a SCIM user of a root's directory stays, because that user would go with it.
 pub(crate) fn candidates(now: Time) -> Select<Entity> {
+    let held = scim_user::Entity::find()
+        .select_only()
+        .column(scim_user::Column::UserId)
+        .filter(scim_user::Column::UserId.into_expr().eq(Column::Id.into_expr()))
+        .filter(scim_user::Column::DirectoryId.in_subquery(directory::of_roots().into_query()));
     Entity::find()
+        .filter(Expr::exists(held.into_query()).not())
         .filter(Column::Status.eq(Status::Invited))
         .filter(Column::InvitedAt.lt(now - MIN_UNUSED_AGE))
 }

@@ -65,3 +65,21 @@ async fn neither_a_merge_nor_another_provider_ends_its_invitation() {
     assert_eq!(customer.user(&grace).await["status"], "active");
     assert_eq!(scene.owner.state_of(&invitation).await, "pending");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_revoked_invitation_of_another_tenant_takes_no_scim_user_away() {
+    const EVE: &str = "eve@elsewhere.example";
+    let mut customer = Customer::set().await;
+    let Customer { scene, elsewhere, .. } = &customer;
+    let (_, scim) = customer.connect().await;
+    scim.set_active(&scim.create_user(GRACE, "Grace Hopper").await, false).await;
+    for email in [GRACE, EVE] {
+        let invitation = scene.owner.invite(elsewhere, email, "user").await;
+        scene.owner.set_state(&invitation, "revoked").await.expect(200);
+    }
+
+    customer.scene.pass(kernel::Duration::days(2)).await;
+    let dry_run = json!({"dry_run": true});
+    let due = customer.scene.owner.post("/api/users/dispose-unused", &dry_run).await.expect(200);
+    assert!(due.to_string().contains(EVE) && !due.to_string().contains(GRACE), "{due}");
+}
