@@ -63,7 +63,7 @@ pub(crate) async fn apply(
     let before = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
     rights.require_to_give(&before, call.grantor_kind(), found.membership_expires_at)?;
-    let grantor = call.grantor(rights, found.invitee_id);
+    let grantor = join_links::limit_grantor(call.grantor(rights, found.invitee_id), found);
     let offered = resolved.clone().authorise(&grantor, offer.validity.expires_at)?;
     if found.join_link_id.is_some() {
         join_links::require_plain_roles(&offered.roles)?;

@@ -64,7 +64,7 @@ pub(crate) async fn reissue(
         && !call.manages
         && !onboarding::first_owners(&change, std::slice::from_ref(&found)).await?.is_empty();
     if !is_first_owner {
-        let grantor = call.grantor(&rights, invitee);
+        let grantor = join_links::limit_grantor(call.grantor(&rights, invitee), &found);
         resolved.authorise(&grantor, found.membership_expires_at)?;
         grantor.require_to_offer_attributes(&found.attributes())?;
     }

@@ -50,6 +50,14 @@ pub(crate) fn require_to_offer(
     offer.clone().authorise(&Grantor { kind, rights, to_self: false }, None).map(drop)
 }
 
+/// Returns the grantor as it counts for an invitation. A back office's scope never counts for one from a link.
+pub(crate) fn limit_grantor<'a>(grantor: Grantor<'a>, offer: &invitation::Model) -> Grantor<'a> {
+    match offer.join_link_id {
+        Some(_) => Grantor { kind: grantor.kind.without_appointing(), ..grantor },
+        None => grantor,
+    }
+}
+
 /// Locks a link, if there is one. Its revocation and the acceptances of its invitations then come before or after.
 pub(crate) async fn lock(change: &Change<'_>, link: Option<Uuid>) -> Result<(), DbErr> {
     if let Some(id) = link {

@@ -93,10 +93,15 @@ async fn its_join_link_needs_an_invitable_role(example: &Example, back_office: &
     })
     .await;
 
+    let invitation = format!("{INVITATIONS}/{invitation}");
+    let edited = back_office.patch(&invitation, &json!({"roles": ["guest"]})).await;
+    assert_eq!(edited.reason(), "ROLE_NOT_INVITABLE");
     let role = format!("/api/roles/{}", role["id"].as_str().expect("an id"));
     owner.patch(&role, &json!({"invitable": false})).await.expect(200);
-    let shown = owner.get(&format!("{INVITATIONS}/{invitation}?view=full")).await.expect(200);
+    let shown = owner.get(&format!("{invitation}?view=full")).await.expect(200);
     assert!(shown.to_string().contains("inviter_lost_right"), "{shown}");
+    let reissued = back_office.post(&format!("{invitation}/reissue"), &json!({})).await;
+    assert_eq!(reissued.reason(), "ROLE_NOT_INVITABLE");
 }
 
 async fn an_acceptance_needs_the_scope(example: &Example, back_office: &Client) {
