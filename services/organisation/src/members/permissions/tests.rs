@@ -413,7 +413,9 @@ impl Tables {
             }
         }
         let archived = self.archived.contains(&organisation);
-        Rights { held, archived, ..Rights::default() }.allow(what)
+        // Nobody in these tables has a role at the platform.
+        !Permission::AT_PLATFORM.contains(&what)
+            && Rights { held, archived, ..Rights::default() }.allow(what)
     }
 }
 
