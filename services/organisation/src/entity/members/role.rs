@@ -6,7 +6,7 @@ use kernel::{Fields, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{Alias, Expr, Query},
+    sea_query::{Alias, Expr, Query, SelectStatement, UnionType},
 };
 
 use crate::{
@@ -131,11 +131,11 @@ impl Model {
 /// A root's own `user` or `approver` takes the place of the built-in one. The platform can grant only some of
 /// the built-in roles ([`BuiltIn::can_be_given`]). Only a root with its own SSO has `sso-admin`.
 pub(crate) fn assignable_at(organisation: Uuid) -> Select<Entity> {
-    let has_sso = organisation::Entity::find_by_id(organisation)
-        .filter(organisation::Column::AllowsOwnSso.eq(true));
-    let sso_admin =
-        Column::OwnerId.eq(BuiltIn::SsoAdmin.id()).and(Expr::exists(has_sso.into_query()));
-    known_at(organisation, organisation == PLATFORM, Some(sso_admin))
+    let sso_admin = organisation::Entity::find_by_id(organisation)
+        .filter(organisation::Column::AllowsOwnSso.eq(true))
+        .select_only()
+        .expr(Expr::value(BuiltIn::SsoAdmin.id()));
+    known_at(organisation, organisation == PLATFORM, Some(sso_admin.into_query()))
 }
 
 /// Selects the roles that can be granted at a new child of an organisation. A child of the platform is a root.
@@ -143,8 +143,12 @@ pub(crate) fn assignable_below(parent: Uuid) -> Select<Entity> {
     known_at(parent, false, None)
 }
 
-fn known_at(organisation: Uuid, given_at_platform: bool, further: Option<Expr>) -> Select<Entity> {
-    let above = ancestor::chain(organisation);
+fn known_at(
+    organisation: Uuid,
+    given_at_platform: bool,
+    further_owners: Option<SelectStatement>,
+) -> Select<Entity> {
+    let mut above = ancestor::chain(organisation);
     let own = Entity::find()
         .select_only()
         .column(Column::FoldedKey)
@@ -153,12 +157,14 @@ fn known_at(organisation: Uuid, given_at_platform: bool, further: Option<Expr>) 
         .filter(Column::IsApplicationRole.eq(false))
         .into_query();
     let others = BuiltIn::ALL.into_iter().filter(|role| !role.can_be_given(given_at_platform));
+    // With `OR` in place of the union, PostgreSQL would read the roles of all roots.
+    above.unions(further_owners.map(|owners| (UnionType::All, owners)));
     let is_known = match given_at_platform {
         true => Column::OwnerId.is_in(BuiltIn::ALL.map(owner_of)),
         false => Column::OwnerId.in_subquery(above),
     };
     Entity::find()
-        .filter(Condition::any().add(is_known).add_option(further))
+        .filter(is_known)
         .filter(Column::IsApplicationRole.eq(false))
         .filter(Column::Id.is_not_in(others.map(BuiltIn::id)))
         .filter(
